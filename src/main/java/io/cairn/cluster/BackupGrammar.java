@@ -53,6 +53,17 @@ final class BackupGrammar {
         "false");
   }
 
+  /** The key by which what runs is left out of trials alone. */
+  static Key trial() {
+    return Key.optional(
+        "try-backup",
+        new Shape.Flag(),
+        "true",
+        "With `false` it is not started when a backup is tried out, as where it needs another server"
+            + " for that. Its files are restored and compared all the same.",
+        "false");
+  }
+
   /**
    * The key that has something run before a backup of the layer.
    *

@@ -72,6 +72,7 @@ final class ContainerGrammar {
                   snapshots(),
                   LayerGrammar.yields(),
                   BackupGrammar.before("its snapshot is taken, inside the container"),
+                  BackupGrammar.trial(),
                   BackupGrammar.ofLayer())
               .later("nodes"),
           LayerPages.LXC,

@@ -34,6 +34,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -100,11 +101,17 @@ final class GraphBuilder {
         count(keep, "days", BackupGrammar.DAYS),
         count(keep, "weeks", BackupGrammar.WEEKS),
         count(keep, "months", BackupGrammar.MONTHS),
-        words("backup").entrySet().stream()
-            .filter(layer -> !isTrue(layer.getValue()))
-            .map(Map.Entry::getKey)
-            .collect(Collectors.toSet()),
+        denying("backup"),
+        denying("try-backup"),
         words("before-backup"));
+  }
+
+  /** The layers that say {@code false} under that key. */
+  private Set<LayerName> denying(String key) {
+    return words(key).entrySet().stream()
+        .filter(layer -> !isTrue(layer.getValue()))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
   }
 
   /** What each layer says under that key, where it has it. */

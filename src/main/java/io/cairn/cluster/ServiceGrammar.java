@@ -93,6 +93,7 @@ final class ServiceGrammar {
                   "What must answer before it counts as running: the number of a TCP port on the"
                       + " node, or a command that then succeeds.",
                   "5432"),
+              BackupGrammar.trial(),
               LayerGrammar.yields()),
           new LayerPage(
               "Service",

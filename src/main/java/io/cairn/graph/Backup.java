@@ -10,6 +10,7 @@ import java.util.Set;
  * @param at the time of day on the nodes, as in {@code 02:00}
  * @param days for how many days the last backup of each is kept; likewise weeks and months
  * @param without layers of which the file says that they are left out
+ * @param untried layers that are not started with what was restored
  * @param before what runs before a backup of these layers
  */
 public record Backup(
@@ -19,9 +20,11 @@ public record Backup(
     int weeks,
     int months,
     Set<LayerName> without,
+    Set<LayerName> untried,
     Map<LayerName, String> before) {
   public Backup {
     without = Set.copyOf(without);
+    untried = Set.copyOf(untried);
     before = Map.copyOf(before);
   }
 

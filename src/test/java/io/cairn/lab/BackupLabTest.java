@@ -108,6 +108,7 @@ class BackupLabTest {
         .isEqualTo("first\nthird\n");
 
     aVolumeComesBackBlockByBlock(program);
+    aBackupFromTheFutureHoldsUpNoOther(program);
     program.cairn("plan", "--lab").exits(0);
     program.cairn("lab", "down").exits(0);
   }
@@ -120,9 +121,45 @@ class BackupLabTest {
     assertThat(program.cairn("backup", "verify", "data", "--lab").exits(1).text())
         .contains("log.service does not work with its backup");
     assertThat(program.cairn("status", "--lab").text()).contains("BACKUP-04");
+    Program untried =
+        Program.of("bk.yaml", FILE.replace("ready: 7000", "ready: 7000, try-backup: false"));
+    untried.cairn("apply", "--yes", "--lab").exits(0);
+    untried.cairn("backup", "verify", "data", "--lab").exits(0);
+    program.cairn("apply", "--yes", "--lab").exits(0);
     program.on("db1", "rmdir /srv/data/log; mv /srv/data/aside /srv/data/log").exits(0);
     program.cairn("backup", "run", "data", "--lab").exits(0);
     program.cairn("backup", "verify", "data", "--lab").exits(0);
+  }
+
+  /** As a node leaves it whose clock had jumped. */
+  private static void aBackupFromTheFutureHoldsUpNoOther(Program program) throws Exception {
+    String script = "sh /usr/local/lib/cairn/backup.sh ";
+    program.on("db1", script + "forget web " + ids(program, "web").getFirst()).exits(0);
+    program
+        .on(
+            "db1",
+            """
+            cd /var/lib/cairn/backup
+            restic --repo sftp:root@10.1.0.7:/srv/backup --password-file password \
+            -o 'sftp.command=ssh -i key -o UserKnownHostsFile=known_hosts root@10.1.0.7 -s sftp' \
+            backup --host bk --tag web --time '2099-01-01 00:00:00' /srv/web &&
+            systemctl start cairn-backup-web""")
+        .exits(0);
+    List<String> ids = ids(program, "web");
+    assertThat(ids).hasSize(2);
+    assertThat(program.cairn("status", "--lab").text()).contains("BACKUP-05");
+    program.on("db1", script + "forget web " + ids.getLast()).exits(0);
+    assertThat(program.cairn("status", "--lab").text()).doesNotContain("BACKUP-05");
+  }
+
+  private static List<String> ids(Program program, String layer) {
+    return program
+        .cairn("backup", "list", layer, "--lab")
+        .exits(0)
+        .text()
+        .lines()
+        .map(line -> line.split("\\s+", -1)[1])
+        .toList();
   }
 
   /** Nothing lies over it. */

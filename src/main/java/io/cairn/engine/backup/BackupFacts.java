@@ -4,6 +4,7 @@ import io.cairn.engine.NodeFacts;
 import io.cairn.engine.Probe;
 import io.cairn.engine.Reply;
 import io.cairn.graph.LayerName;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +38,7 @@ record BackupFacts(
           [ ! -s bucket ] || echo 'bucket yes'
           date '+now %s'
           [ ! -e password ] || stat --format='since %Y' password
-          for file in *.last *.error *.proven *.unproven; do
+          for file in *.last *.error *.proven *.unproven *.ahead; do
             [ ! -e "$file" ] || echo "${file##*.}:${file%.*} $(cat "$file")"
           done
           for link in /etc/systemd/system/*.wants/cairn-backup-*.timer; do
@@ -83,7 +84,7 @@ record BackupFacts(
 
   /** When the last backup of it that this node knows of was begun. */
   Optional<Instant> last(LayerName layer) {
-    return instant(words.getOrDefault("last:" + layer, ""));
+    return past("last:" + layer);
   }
 
   /** Why its last try came to nothing. */
@@ -93,12 +94,31 @@ record BackupFacts(
 
   /** When a backup of it was last restored to see that it works. */
   Optional<Instant> proven(LayerName layer) {
-    return instant(words.getOrDefault("proven:" + layer, ""));
+    return past("proven:" + layer);
   }
 
   /** Why that came to nothing the last time. */
   Optional<String> unproven(LayerName layer) {
     return text("unproven:" + layer);
+  }
+
+  /** The time of a backup of it that is from the future. */
+  Optional<Instant> ahead(LayerName layer) {
+    return instant(words.getOrDefault("ahead:" + layer, "")).filter(this::isAhead);
+  }
+
+  /** What was noted while the clock was ahead would never become old. */
+  private Optional<Instant> past(String word) {
+    return instant(words.getOrDefault(word, "")).filter(at -> !isAhead(at));
+  }
+
+  /** By more than an hour, as in the script. */
+  private boolean isAhead(Instant at) {
+    return now.filter(clock -> at.isAfter(clock.plus(Duration.ofHours(1)))).isPresent();
+  }
+
+  boolean isOlder(Instant at, Duration than) {
+    return now.filter(clock -> at.plus(than).isBefore(clock)).isPresent();
   }
 
   private Optional<String> text(String word) {

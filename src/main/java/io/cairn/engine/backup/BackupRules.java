@@ -25,6 +25,9 @@ record BackupRules(Context context, Backup backup) {
   /** One that was missed is no reason to worry: it is made up for. */
   private static final Duration OLD = Duration.ofHours(50);
 
+  /** Likewise, of the weekly trials. */
+  private static final Duration UNTRIED = Duration.ofDays(15);
+
   List<Finding> all() {
     return context.cluster().nodes().keySet().stream().flatMap(node -> on(node).stream()).toList();
   }
@@ -38,15 +41,16 @@ record BackupRules(Context context, Backup backup) {
 
   private List<Finding> on(NodeName node) {
     return context.facts(node).map(BackupFacts::of).stream()
-        .flatMap(
-            seen ->
-                usedOn(node).stream()
-                    .flatMap(
-                        item ->
-                            Stream.concat(
-                                made(item, node, seen).stream(),
-                                proved(item, node, seen).stream())))
+        .flatMap(seen -> usedOn(node).stream().flatMap(item -> about(item, node, seen)))
         .toList();
+  }
+
+  private Stream<Finding> about(Item item, NodeName node, BackupFacts seen) {
+    return Stream.of(
+            made(item, node, seen),
+            proved(item, node, seen),
+            seen.ahead(item.name()).map(at -> ahead(item, node, at)))
+        .flatMap(Optional::stream);
   }
 
   /**
@@ -100,16 +104,16 @@ record BackupRules(Context context, Backup backup) {
       return Optional.of(failed(item, node, seen.error(item.name()).get()));
     }
     Optional<Instant> last = last(item, node);
-    Optional<Instant> known = last.or(seen::since);
-    boolean isOld =
-        seen.now()
-            .filter(now -> known.filter(at -> at.plus(OLD).isBefore(now)).isPresent())
-            .isPresent();
-    return isOld ? Optional.of(old(item, node, last)) : Optional.empty();
+    return last.or(seen::since).filter(at -> seen.isOlder(at, OLD)).map(_ -> old(item, node, last));
   }
 
-  private static Optional<Finding> proved(Item item, NodeName node, BackupFacts seen) {
+  private Optional<Finding> proved(Item item, NodeName node, BackupFacts seen) {
     return seen.unproven(item.name())
+        .or(
+            () ->
+                latest(item, node, BackupFacts::proven)
+                    .filter(at -> seen.isOlder(at, UNTRIED))
+                    .map(at -> "none was restored since " + at))
         .map(
             why ->
                 (why.startsWith("no room")
@@ -164,6 +168,22 @@ record BackupRules(Context context, Backup backup) {
             "It is tried again each half hour. To try now: cairn backup run "
                 + item.name()
                 + "\nWhere the other end does not know the nodes: cairn backup key");
+  }
+
+  private static Finding ahead(Item item, NodeName node, Instant at) {
+    return Finding.warning("BACKUP-05", "Backup from the future")
+        .at(node + ": " + item.name())
+        .saw("one of " + at, "none that is later than the node's clock")
+        .because(
+            "A clock was wrong, or is. Backups go on and none is deleted, but a restore takes that one"
+                + " for the last.",
+            "If the clock is right now, find its ID by 'cairn backup list', then on "
+                + node
+                + ":\n  sh "
+                + BackupScript.PATH
+                + " forget "
+                + item.name()
+                + " ID");
   }
 
   private static Finding old(Item item, NodeName node, Optional<Instant> last) {

@@ -28,6 +28,7 @@ final class BackupScript {
       # sh backup.sh swap LAYER MOUNT [PATH]     has what was fetched take the place of what is there, which is kept
       # sh backup.sh find LAYER ID DEVICE        succeeds where there is one that the device can take
       # sh backup.sh write LAYER ID DEVICE       writes it over what is on the device
+      # sh backup.sh forget LAYER ID             deletes that backup
       # sh backup.sh adopt                       takes the password of backups that are there from the standard input
       # sh backup.sh bucket                      takes the access key of the bucket, ID:SECRET, from the standard input
       # FROM is a mount point, or a device. Run by cairn-backup-LAYER.service, and by Cairn.
@@ -97,6 +98,7 @@ final class BackupScript {
         swap) mount=$3 path=${4-}; swap ;;
         find) id=$3 device=$4; find_image ;;
         write) id=$3 device=$4; write ;;
+        forget) at_place forget "$3"; look ;;
         adopt) adopt ;;
         bucket) enter_bucket ;;
         *) echo "$0: $verb is nothing that it does" >&2; exit 2 ;;

@@ -63,13 +63,30 @@ final class Making {
         esac
       }
 
-      newest() {
-        try of_layer snapshots --json
-        stamp=$(printf '%s' "$said" | grep -o '"time":"[^"]*"' | cut -d '"' -f 4 | sort | tail -n 1)
-        [ -z "$stamp" ] || date --date="$stamp" +%s
+      # $last: when the newest backup was begun. One from the future does not count: nothing would be due until then.
+      look() {
+        said=$(of_layer snapshots --json 2> /dev/null) && : > "$home/made" || { open_place; try of_layer snapshots --json; }
+        now=$(date +%s) last=0 ahead=''
+        for stamp in $(printf '%s' "$said" | grep -o '"time":"[^"]*"' | cut -d '"' -f 4 | date --file=- +%s); do
+          if [ "$stamp" -gt $((now + 3600)) ]; then ahead=$stamp
+          elif [ "$stamp" -gt "$last" ]; then last=$stamp; fi
+        done
+        echo "$ahead" > "$home/$layer.ahead"
       }
 
-      # The volume that a snapshot can be taken of: that of the device, or the one below DRBD.
+      # shellcheck disable=SC2086
+      forget_old() { of_layer forget --group-by host,tags --keep-within 2d $keep --prune > "$out" 2>&1; }
+
+      thin_out() {
+        # where this clock is the one that is wrong, the new backup would count as an old one
+        [ -z "$ahead" ] || { progress 'a backup is from the future: old ones are kept until that is mended'; return; }
+        forget_old || { at_place unlock > /dev/null 2>&1 && forget_old; } ||
+          # restic's last line advises to take the lock away
+          if grep -q 'already locked' "$out"; then progress 'a lock of another backup is there: old ones are kept until the next time'
+          else progress "old ones are kept until the next time: $(tail -n 1 "$out")"; fi
+      }
+
+      # The volume that a snapshot can be taken of: that of the device, or the one below DRBD. As GROUP/VOLUME/POOL.
       volume() {
         below=$1
         case $below in
@@ -78,7 +95,7 @@ final class Making {
               [ "$(drbdadm sh-dev "$resource")" != "$below" ] || below=$(drbdadm sh-ll-dev "$resource")
             done ;;
         esac
-        lvs --noheadings --separator / --options vg_name,lv_name -- "$below" 2> /dev/null | tr -d ' '
+        lvs --noheadings --separator / --options vg_name,lv_name,pool_lv -- "$below" 2> /dev/null | tr -d ' '
       }
 
       # Has the file system as it is at this moment at its own place, in this namespace alone.
@@ -120,9 +137,11 @@ final class Making {
         copy=
         of=$(volume "$1")
         [ -n "$of" ] || { progress "$layer lies over no volume of LVM: it is read while it changes"; return 0; }
+        thin=${of##*/} of=${of%/*}
+        # in brackets: the pool of a cache, which LVM hides (lvmcache(7))
+        case $thin in '['*) thin='' ;; esac
         copy=${of%/*}/cairn-backup-$layer
         clean
-        thin=$(lvs --noheadings --options pool_lv -- "$of" | tr -d ' ')
         if [ -n "$thin" ]; then
           full=$(lvs --noheadings --options data_percent -- "${of%/*}/$thin" | tr -d ' ')
           # what changes meanwhile takes room of the pool, and a full one stops all that lies in it
@@ -183,19 +202,18 @@ final class Making {
       }
 
       back_up() {
-        open_place
+        look
         if [ "$verb" = due ]; then
-          now=$(date +%s) begun=$(date --date="today $at" +%s)
+          begun=$(date --date="today $at" +%s)
           [ "$begun" -le "$now" ] || begun=$(date --date="yesterday $at" +%s)
-          last=$(newest)
-          if [ "${last:-0}" -ge "$begun" ]; then
+          if [ "$last" -ge "$begun" ]; then
             echo "$last" > "$home/$layer.last"
             rm -f "$home/$layer.error"
             echo 'the backup of this day is there'
             return
           fi
           # one of what was made anew would stand for the last one of what is to be restored
-          [ ! -e "$home/adopted" ] || [ -z "$last" ] || [ "$last" -ge "$(cat "$home/adopted")" ] ||
+          [ ! -e "$home/adopted" ] || [ "$last$ahead" = 0 ] || [ "$last" -ge "$(cat "$home/adopted")" ] ||
             fail "its backups are of what was there before; to have that back: cairn backup restore $layer --in-place, to begin with what is there now: cairn backup run $layer"
         fi
         if [ -n "$before" ]; then
@@ -227,11 +245,7 @@ final class Making {
         progress "$(sed -n 's/^Added to the repo[a-z]*: *\\([^(]*[^( ]\\) *(.*/stored \\1/p' "$out")"
         echo "$begun" > "$home/$layer.last"
         rm -f "$home/$layer.error"
-        # shellcheck disable=SC2086
-        of_layer forget --group-by host,tags --keep-within 2d $keep --prune > "$out" 2>&1 ||
-          # restic's last line advises to take the lock away
-          if grep -q 'already locked' "$out"; then progress 'a lock of another backup is there: old ones are kept until the next time'
-          else progress "old ones are kept until the next time: $(tail -n 1 "$out")"; fi
+        thin_out
       }
       """;
 }

@@ -90,7 +90,7 @@ record Peculiarities(Context context, Backup backup) {
 
   private String trial(Layer layer) {
     return over(layer).stream()
-        .filter(upper -> !isLeftOut(upper))
+        .filter(upper -> !isLeftOut(upper) && !backup.untried().contains(upper.name()))
         .flatMap(upper -> context.engines().of(upper).trial(upper, "\"$copy\"", context).stream())
         .collect(Collectors.joining("\n"));
   }

@@ -22,8 +22,9 @@ final class Restoring {
 
       # Each week, and after one that did not work.
       verify_again() {
-        [ ! -e "$home/$layer.unproven" ] && [ -e "$home/$layer.proven" ] &&
-          [ "$(($(date +%s) - $(cat "$home/$layer.proven")))" -lt 561600 ] || verify || :
+        proven=$(cat "$home/$layer.proven" 2> /dev/null) || :
+        age=$(($(date +%s) - ${proven:-0}))
+        [ ! -e "$home/$layer.unproven" ] && [ $age -ge 0 ] && [ $age -lt 561600 ] || verify || :
       }
 
       verify() {

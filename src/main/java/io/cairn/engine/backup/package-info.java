@@ -8,6 +8,7 @@
  *   key, key.pub           by which the node logs in at the other end; known_hosts of that
  *   LAYER.last             when the last backup of it was begun, in seconds since 1970
  *   LAYER.error            why the last try came to nothing
+ *   LAYER.ahead            the time of a backup from the future, where there is one
  *   made                   a place was made or found: it is never made a second time
  * cairn-backup-LAYER.timer runs where the layer is in use
  * </pre>
