@@ -36,6 +36,9 @@ public record Drills(Site site, Function<NodeName, Host> clients, Predicate<Cont
   /** Pacemaker decides again a minute after a change at most. */
   private static final Duration SOON = Duration.ofMinutes(2);
 
+  /** Between two surveys: without a pause they would slow down what they are to watch. */
+  private static final Duration PAUSE = Duration.ofSeconds(5);
+
   /** What came of it; empty where nobody could write before, or it could not be made to fail. */
   public Optional<Drilled> run(Drill drill) {
     List<Writer> writers = new ArrayList<>();
@@ -93,7 +96,7 @@ public record Drills(Site site, Function<NodeName, Host> clients, Predicate<Cont
         return false;
       }
       try {
-        Thread.sleep(500);
+        Thread.sleep(PAUSE);
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         return false;

@@ -75,12 +75,11 @@ final class Writer implements AutoCloseable {
   private String script(NodeName node, String prefix) {
     return """
         for n in 1 2 3 4 5 6 7 8 9 10; do
-          if echo "%1$s$n" | dd of=%2$s oflag=append conv=notrunc,nocreat,fsync status=none 2> /dev/null; then
+          if [ -e %2$s ] && echo "%1$s$n" | dd of=%2$s oflag=append conv=notrunc,nocreat,fsync status=none 2> /dev/null; then
             progress "%1$s$n"
             sleep 0.05
           else
             sleep 0.3
-            break
           fi
         done"""
         .formatted(prefix, path(on, node));
