@@ -8,7 +8,9 @@ import io.cairn.graph.NodeName;
 import io.cairn.host.Outcome;
 import io.cairn.operate.Apply;
 import io.cairn.plan.Planner;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -24,13 +26,31 @@ record BoardPasswords(
   /** Asks for those that are not known yet. */
   static Apply.Approver before(
       Apply.Approver approver, Session session, Context before, ClusterOptions options) {
-    return new BoardPasswords(
-        session,
-        before,
-        options.place() == Means.Place.LAB
-            ? _ -> LabCommand.lab(session.cluster()).boardPassword()
-            : new Asked(session.cluster(), new HashMap<>())::of,
-        approver);
+    return new BoardPasswords(session, before, source(session, options), approver);
+  }
+
+  /** The lab knows those of its boards; for all others a person is asked. */
+  static Function<NodeName, String> source(Session session, ClusterOptions options) {
+    return options.place() == Means.Place.LAB
+        ? _ -> LabCommand.lab(session.cluster()).boardPassword()
+        : new Asked(session.cluster(), new HashMap<>())::of;
+  }
+
+  /** To every node that takes it; then it fails for those that did not. */
+  static void give(Session session, NodeName board, String password) {
+    List<String> without = new ArrayList<>();
+    for (NodeName node : PacemakerOperations.members(session.cluster())) {
+      if (!(session.site().tell(node, PacemakerOperations.takePassword(board), password)
+              instanceof Outcome.Ended(var reply))
+          || !reply.ok()) {
+        without.add(node.text());
+      }
+    }
+    if (!without.isEmpty()) {
+      throw new Trouble(
+          "%1$s could not be told the password of the board of %2$s. When it answers: cairn board %2$s"
+              .formatted(String.join(", ", without), board));
+    }
   }
 
   /**
@@ -68,14 +88,7 @@ record BoardPasswords(
       return false;
     }
     for (NodeName board : PacemakerOperations.withoutPassword(before)) {
-      String password = known.apply(board);
-      for (NodeName node : PacemakerOperations.members(session.cluster())) {
-        if (!(session.site().tell(node, PacemakerOperations.takePassword(board), password)
-                instanceof Outcome.Ended(var reply))
-            || !reply.ok()) {
-          throw new Trouble(node + " could not be told the password of the board of " + board);
-        }
-      }
+      give(session, board, known.apply(board));
     }
     return true;
   }

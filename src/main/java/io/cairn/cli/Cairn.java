@@ -48,6 +48,7 @@ public final class Cairn implements Callable<Integer> {
           MaintainCommand.class,
           UpgradeCommand.class,
           DrillCommand.class,
+          BoardPasswordCommand.class,
           LoadCommand.class,
           GrowCommand.class,
           ShrinkCommand.class,

@@ -5,6 +5,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.Size;
 import io.cairn.operate.Apply;
+import io.cairn.provider.lab.BoardFault;
 import io.cairn.provider.lab.DiskHealth;
 import io.cairn.provider.lab.Lab;
 import io.cairn.provider.lab.LabPlaces;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -244,6 +246,8 @@ final class LabCommand {
   /** What can be done to a board. */
   enum BoardWish {
     FAIL,
+    REFUSE,
+    LIE,
     HEAL
   }
 
@@ -251,17 +255,28 @@ final class LabCommand {
       name = "board",
       description = {
         "Breaks or heals the management board of a twin.",
-        "While it is broken, the other nodes cannot cut the twin's power."
+        "With fail it answers nobody, with refuse it takes no password, with lie it says that the twin has no"
+            + " power, and switches nothing."
       },
       footer = {"  cairn lab board fail node1", "  cairn lab board heal node1"})
   int board(
       @Mixin FileOption options,
-      @Parameters(index = "0", paramLabel = "fail|heal", description = "what becomes of it")
+      @Parameters(
+              index = "0",
+              paramLabel = "fail|refuse|lie|heal",
+              description = "what becomes of it")
           BoardWish wish,
       @Parameters(index = "1", paramLabel = "NODE", description = "a node of the file")
           String node) {
     Cluster cluster = options.parse().cluster();
-    lab(cluster).board(Names.node(cluster, node), wish == BoardWish.HEAL);
+    Set<BoardFault> faults =
+        switch (wish) {
+          case FAIL -> Set.of(BoardFault.BROKEN);
+          case REFUSE -> Set.of(BoardFault.REFUSING);
+          case LIE -> Set.of(BoardFault.LYING);
+          case HEAL -> Set.of();
+        };
+    lab(cluster).board(Names.node(cluster, node), faults);
     return Exit.OK;
   }
 

@@ -2,12 +2,16 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.engine.Context;
+import io.cairn.engine.Finding;
+import io.cairn.plan.Planner;
 import io.cairn.view.Status;
 import io.cairn.view.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,13 +46,36 @@ class MembershipTest {
     assertThat(verdict.isHealthy()).isEqualTo(isHealthy);
   }
 
+  @Test
+  void anEqualCopyThatMayNotTakeOverIsNamed(@TempDir Path folder) throws IOException {
+    Context context =
+        context(
+            folder,
+            "(<node id=\"2\" uname=\"db2\")/>",
+            "$1><instance_attributes><nvpair name=\"cairn-behind-r0\" value=\"yes\"/></instance_attributes></node>");
+    assertThat(Verdict.of(Status.of(context)).isHealthy()).isFalse();
+    assertThat(Planner.plan(context).findings()).extracting(Finding::code).containsExactly("HA-07");
+  }
+
+  @Test
+  void nodesKeepTheirPlaces(@TempDir Path folder) throws IOException {
+    Planner.Result planned =
+        Planner.plan(context(folder, "(?m)^(  db1: .*\n)(  db2: .*\n)", "$2$1"));
+    assertThat(planned.isRefused()).isTrue();
+    assertThat(planned.findings()).extracting(Finding::code).containsExactly("HA-08");
+  }
+
   private static Verdict verdict(Path folder, String seen, String instead) throws IOException {
+    return Verdict.of(Status.of(context(folder, seen, instead)));
+  }
+
+  private static Context context(Path folder, String seen, String instead) throws IOException {
     Files.createDirectory(folder.resolve("facts"));
     for (String file :
         List.of("cluster.yaml", "facts/client.txt", "facts/db1.txt", "facts/db2.txt")) {
       String text = Files.readString(DONE.resolve(file));
       Files.writeString(folder.resolve(file), text.replaceAll(seen, instead));
     }
-    return Verdict.of(Status.of(PlanCasesTest.context(folder)));
+    return PlanCasesTest.context(folder);
   }
 }

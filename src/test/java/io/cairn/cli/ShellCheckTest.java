@@ -42,8 +42,8 @@ class ShellCheckTest {
 
   private static void collect(Command command, Map<String, String> scripts) {
     if (command instanceof Command.Put(var file)
-        && file.path().endsWith(".sh")
-        && file.content() instanceof ManagedFile.Content.Whole(var text)) {
+        && file.content() instanceof ManagedFile.Content.Whole(var text)
+        && (file.path().endsWith(".sh") || text.startsWith("#!/bin/sh"))) {
       scripts.put(file.path(), text);
     }
   }

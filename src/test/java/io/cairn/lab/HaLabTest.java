@@ -57,6 +57,7 @@ class HaLabTest {
     for (String node : List.of("db1", "db2")) {
       program.on(node, service).exits(0);
     }
+    nobodyDecidesWithoutBoardsThatWork(program);
     program.cairn("apply", "--yes", "--lab").exits(0);
     program.awaitHealthy("ha");
     program.on("client", WRITE).exits(0);
@@ -81,5 +82,17 @@ class HaLabTest {
     List<String> kept = program.on("db1", "cat /srv/data/log").exits(0).text().lines().toList();
     assertThat(kept).containsAll(told.lines().toList());
     program.cairn("lab", "down").exits(0);
+  }
+
+  private static void nobodyDecidesWithoutBoardsThatWork(Program program) {
+    program.cairn("lab", "board", "lie", "db1").exits(0);
+    assertThat(program.cairn("apply", "--yes", "--lab").exits(1).text()).contains("has no power");
+    program.cairn("lab", "board", "refuse", "db1").exits(0);
+    program.cairn("board", "db1", "--lab").exits(1);
+    program.cairn("lab", "board", "heal", "db1").exits(0);
+    program.on("db2", "echo mistyped > /var/lib/cairn/pacemaker/board-db1").exits(0);
+    program.cairn("apply", "--yes", "--lab").exits(1);
+    program.on("db2", "[ ! -e /var/lib/cairn/pacemaker/decides ]").exits(0);
+    program.cairn("board", "db1", "--lab").exits(0);
   }
 }

@@ -11,12 +11,6 @@ import java.util.List;
  * in beside it has other ids, and stays.
  */
 record Cib(Members members, TimeLimits limits) {
-  /**
-   * Seconds by which one of two nodes that lose each other is shot later: longer than an agent
-   * takes to start.
-   */
-  private static final int LATER = 5;
-
   /** On a node whose copy of a resource is behind: it must not take over. */
   static String behind(Layer.Drbd resource) {
     return "cairn-behind-" + resource.name();
@@ -51,8 +45,6 @@ record Cib(Members members, TimeLimits limits) {
             Xml.of("select").with(Xml.of("select_fencing")));
   }
 
-  // the node with more to lose is shot later, by twice what sets the others apart: both delays are
-  // added up (Pacemaker Explained 2.1, priority-fencing-delay)
   private Xml options() {
     return Xml.of("cluster_property_set", "id", "cairn-options")
         .with(
@@ -60,8 +52,6 @@ record Cib(Members members, TimeLimits limits) {
                 "cairn-options",
                 "stonith-enabled",
                 "true",
-                "priority-fencing-delay",
-                (isShared() ? 2 * LATER : LATER) + "s",
                 "stonith-timeout",
                 "120s",
                 // as often as migration-threshold says, as with everything else that fails
@@ -71,29 +61,17 @@ record Cib(Members members, TimeLimits limits) {
 
   private List<Xml> resources() {
     List<Xml> all = new ArrayList<>();
-    int less = members.resources().size();
+    int priority = members.resources().size();
     for (Layer.Drbd resource : members.resources()) {
-      Xml stack = stack(resource, priority(--less));
+      Xml stack = stack(resource, priority--);
       all.add(
           resource.isShared()
               ? Xml.of("clone", "id", placed(resource))
                   .with(set("meta_attributes", placed(resource), "interleave", "true"), stack)
               : stack);
     }
-    for (NodeName node : members.nodes()) {
-      members.cluster().node(node).fence().map(fence -> board(node, fence)).ifPresent(all::add);
-    }
+    members.nodes().forEach(node -> all.add(device(node)));
     return all;
-  }
-
-  /**
-   * More than all that are less important have together: the priorities of what a node has in use
-   * are added up to say which of two is shot later, and where the sums are equal both are at once.
-   * A sum beyond a million counts as a million (pacemaker-schedulerd(7), priority-fencing-delay;
-   * Pacemaker Explained 2.1, "Scores").
-   */
-  private static int priority(int less) {
-    return 1 << Math.min(less, 18);
   }
 
   private Xml stack(Layer.Drbd resource, int priority) {
@@ -119,81 +97,36 @@ record Cib(Members members, TimeLimits limits) {
                     operation(id, "stop", "0s", limits.limit(id, "stop"))));
   }
 
-  /** Where both have as much to lose, their priorities do not say which of them goes on. */
-  private boolean isToBeShotLater(NodeName node) {
-    return isShared() && members.nodes().getFirst().equals(node);
-  }
-
-  private boolean isShared() {
-    return members.resources().stream().anyMatch(Layer.Drbd::isShared);
-  }
-
-  private Xml board(NodeName node, Fence fence) {
-    String id = board(node);
-    List<String> how =
-        new ArrayList<>(
-            List.of(
-                fence.protocol() instanceof Fence.Protocol.OpenStack ? "auth_url" : "ip",
-                fence.address(),
-                "username",
-                fence.user(),
-                "password_script",
-                Passwords.script(node),
-                "pcmk_host_list",
-                node.text(),
-                // nobody waits for its power to come back: see Scripts.POWER_ON
-                "pcmk_reboot_action",
-                "off"));
-    if (isToBeShotLater(node)) {
-      how.addAll(List.of("pcmk_delay_base", LATER + "s"));
+  /** Of more than two nodes only a majority shoots, so that nobody has to give way. */
+  private List<String> whoGoesOn() {
+    if (members.nodes().size() > 2) {
+      return List.of();
     }
-    String type =
-        switch (fence.protocol()) {
-          case Fence.Protocol.Redfish(int port, String system) -> {
-            how.addAll(
-                List.of(
-                    "ipport",
-                    Integer.toString(port),
-                    "systems_uri",
-                    system,
-                    // boards sign their certificates themselves
-                    "ssl_insecure",
-                    "true"));
-            yield "fence_redfish";
-          }
-          case Fence.Protocol.Ipmi() -> {
-            how.addAll(List.of("lanplus", "true"));
-            yield "fence_ipmilan";
-          }
-          case Fence.Protocol.OpenStack(
-                  String project,
-                  String domain,
-                  String userDomain,
-                  String server) -> {
-            how.addAll(
-                List.of(
-                    "project_name",
-                    project,
-                    "project_domain_name",
-                    domain,
-                    "user_domain_name",
-                    userDomain,
-                    // Pacemaker would name the node as its plug (pacemaker-fenced(7))
-                    "pcmk_host_map",
-                    node + ":" + server,
-                    // Nova waits for a machine to shut down before it cuts the power, for 60 s
-                    // where
-                    // nobody says otherwise (nova.conf, shutdown_timeout)
-                    "power_timeout",
-                    "150",
-                    "pcmk_off_timeout",
-                    "180s",
-                    "pcmk_reboot_timeout",
-                    "180s"));
-            yield "fence_openstack";
-          }
-        };
-    return Xml.of("primitive", "id", id, "class", "stonith", "type", type)
+    List<String> pairs = new ArrayList<>(List.of("first", members.nodes().getFirst().text()));
+    List<String> important =
+        members.resources().stream().filter(each -> !each.isShared()).map(Cib::id).toList();
+    if (!important.isEmpty()) {
+      pairs.addAll(List.of("important", String.join(" ", important)));
+    }
+    return pairs;
+  }
+
+  private Xml device(NodeName node) {
+    String id = board(node);
+    BoardCommand command = BoardCommand.of(node, members.cluster());
+    List<String> how = new ArrayList<>(List.of("command", command.text(), "of", node.text()));
+    how.addAll(whoGoesOn());
+    // nobody waits for its power to come back: see Scripts.POWER_ON
+    how.addAll(List.of("pcmk_host_list", node.text(), "pcmk_reboot_action", "off"));
+    if (command.fence().protocol() instanceof Fence.Protocol.OpenStack) {
+      how.addAll(List.of("pcmk_off_timeout", "180s", "pcmk_reboot_timeout", "180s"));
+    }
+    return Xml.of("primitive", "id", id, "class", "stonith", "type", FenceAgent.NAME)
+        // or boards are spread anew when a node comes back, and each is unasked meanwhile
+        .with(
+            members.nodes().size() > 2
+                ? List.of(set("meta_attributes", id, "resource-stickiness", "1"))
+                : List.of())
         .with(
             set("instance_attributes", id, how.toArray(String[]::new)),
             // 20 s by itself, in which a busy node may not have started the agent

@@ -3,6 +3,7 @@ package io.cairn.engine.pacemaker;
 import io.cairn.engine.ManagedFile;
 import io.cairn.engine.NodeFacts;
 import io.cairn.graph.NodeName;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** What Corosync reads (corosync.conf(5), votequorum(5)), the same on all nodes. */
@@ -13,6 +14,8 @@ record CorosyncConfig(Members members) {
   private static final int TOKEN = 3000;
 
   private static final Pattern TIMES = Pattern.compile("(?m)^  (token|consensus): \\d+\n");
+
+  private static final Pattern NAME = Pattern.compile("(?m)^    name: (\\S+)$");
 
   /**
    * Milliseconds in which those who are left agree on it. One of two has nobody to agree with: a
@@ -35,6 +38,14 @@ record CorosyncConfig(Members members) {
         .found()
         .filter(there -> withoutTimes(there).equals(withoutTimes(file().text())))
         .isPresent();
+  }
+
+  /** The nodes in a node's file, by their numbers. */
+  static List<String> numbered(NodeFacts facts) {
+    return NAME.matcher(facts.file(PATH).found().orElse(""))
+        .results()
+        .map(name -> name.group(1))
+        .toList();
   }
 
   private static String withoutTimes(String text) {

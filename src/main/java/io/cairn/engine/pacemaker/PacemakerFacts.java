@@ -4,6 +4,7 @@ import io.cairn.engine.FencePeer;
 import io.cairn.engine.NodeFacts;
 import io.cairn.engine.Probe;
 import io.cairn.engine.Reply;
+import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
 import java.util.LinkedHashSet;
@@ -101,6 +102,15 @@ record PacemakerFacts(Set<String> words, Optional<Xml> configuration, Optional<X
             seen ->
                 node.text().equals(seen.attributes().get("name"))
                     && "true".equals(seen.attributes().get("standby")));
+  }
+
+  /** Whether it takes that node's copy for older than the other one. */
+  boolean isBehind(NodeName node, Layer.Drbd resource) {
+    return configuration.stream()
+        .flatMap(all -> all.all("node").stream())
+        .filter(known -> node.text().equals(known.attributes().get("uname")))
+        .flatMap(known -> known.all("nvpair").stream())
+        .anyMatch(pair -> Cib.behind(resource).equals(pair.attributes().get("name")));
   }
 
   /** Where it has the resource in use. */

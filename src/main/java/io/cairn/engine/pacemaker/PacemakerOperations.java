@@ -35,6 +35,26 @@ public final class PacemakerOperations {
     return Passwords.take(board);
   }
 
+  /** Shell that fails where that node's board does not take the password on its standard input. */
+  public static String tryPassword(NodeName board, Cluster cluster) {
+    String file = "/run/cairn-board-password";
+    return """
+        umask 077
+        trap 'rm -f %1$s' EXIT
+        head -n 1 > %1$s
+        said=$(timeout 90 %2$s --action=monitor 2>&1) || { echo "$said" >&2; exit 1; }"""
+        .formatted(
+            file,
+            new BoardCommand(board, cluster.node(board).fence().orElseThrow(), "cat " + file)
+                .text());
+  }
+
+  /** Shell after which Pacemaker asks that node's board again, if it had given it up. */
+  public static String askAgain(NodeName board) {
+    return "! crm_resource --list-raw | grep -qxF %1$s || crm_resource --cleanup --resource %1$s"
+        .formatted(Cib.board(board));
+  }
+
   /**
    * Tells Pacemaker that these nodes have no power, where it could not cut that itself: neither it
    * nor DRBD would let another one take over.

@@ -5,27 +5,20 @@ import io.cairn.engine.Condition;
 import io.cairn.engine.Context;
 import io.cairn.engine.Effect;
 import io.cairn.engine.FencePeer;
-import io.cairn.engine.Guard;
 import io.cairn.engine.ManagedFile;
 import io.cairn.engine.Mark;
 import io.cairn.engine.NodeFacts;
 import io.cairn.engine.SecretFile;
-import io.cairn.engine.Shell;
 import io.cairn.engine.Step;
-import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** From what the nodes have to a Pacemaker that decides about what the file says. */
 record PacemakerPlanner(Context context, Members members) {
   /** At least 1,024 bits (corosync-keygen(8)). */
   private static final SecretFile KEY = new SecretFile("/etc/corosync/authkey", 128);
-
-  private static final String CANDIDATE = "/var/lib/cairn/pacemaker/wanted.xml";
 
   private Optional<PacemakerFacts> seen(NodeName node) {
     return context.facts(node).map(PacemakerFacts::of);
@@ -47,7 +40,7 @@ record PacemakerPlanner(Context context, Members members) {
       steps.addAll(passwords(node, PacemakerFacts.of(facts)));
       prepare(node, facts).ifPresent(steps::add);
     }
-    tell().ifPresent(steps::add);
+    steps.addAll(new Telling(context, members).steps());
     for (NodeName node : members.nodes()) {
       decide(node).ifPresent(steps::add);
     }
@@ -178,117 +171,6 @@ record PacemakerPlanner(Context context, Members members) {
       why.add(file.path() + " is not as declared");
       commands.add(Command.put(file));
     }
-  }
-
-  /** Where all of it is in use already: Pacemaker finds it there, and leaves it. */
-  private Optional<Step> tell() {
-    TimeLimits limits =
-        TimeLimits.of(members.nodes().stream().flatMap(each -> seen(each).stream()).toList());
-    Xml configuration = new Cib(members, limits).configuration();
-    Map<String, String> wanted = configuration.ours();
-    NodeName node = members.nodes().getFirst();
-    Map<String, String> there =
-        seen(node)
-            .flatMap(PacemakerFacts::configuration)
-            .<Map<String, String>>map(Xml::ours)
-            .map(
-                ours ->
-                    ours.entrySet().stream()
-                        .filter(each -> !each.getKey().equals("cairn-held"))
-                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)))
-            .orElse(Map.of());
-    if (there.equals(wanted)) {
-      return Optional.empty();
-    }
-    List<String> obsolete =
-        there.keySet().stream().filter(id -> !wanted.containsKey(id)).sorted().toList();
-    Step.Builder step =
-        Step.node("pacemaker", "tell", node)
-            .says(
-                "Tell Pacemaker what it decides about, and how it cuts a node's power",
-                there.isEmpty() ? "it knows nothing of it" : "it knows something else")
-            .mark(there.isEmpty() ? Mark.CREATE : Mark.CHANGE)
-            .guard(boardsAnswer())
-            .runs(
-                Command.put(
-                    new ManagedFile(
-                        CANDIDATE,
-                        "0600",
-                        new ManagedFile.Content.Whole(configuration.text()),
-                        List.of())),
-                Command.script(telling(obsolete)))
-            .check(isSettled())
-            .provides(Condition.node("pacemaker", node));
-    for (NodeName each : members.nodes()) {
-      step.needs(Condition.member(each), FencePeer.isThere(each));
-    }
-    for (Layer layer : context.cluster().bottomUp()) {
-      if (context.cluster().mobility(layer).resource().isPresent()) {
-        context.activeOn(layer).forEach(each -> step.needs(Condition.active(layer.name(), each)));
-      }
-    }
-    return Optional.of(step.build());
-  }
-
-  /** Without a way to cut the power nobody may decide: each board is asked once. */
-  private Guard boardsAnswer() {
-    return Guard.that(
-        "the board of every node answers",
-        members.nodes().stream()
-            .map(
-                node ->
-                    new BoardQuestion(node, context.cluster().node(node).fence().orElseThrow())
-                        .shell())
-            .collect(Collectors.joining("\n")));
-  }
-
-  // Everything is tried in a copy first (cibadmin(8), CIB_file); then it is one change
-  private static String telling(List<String> obsolete) {
-    String without =
-        obsolete.stream()
-            .map(
-                id ->
-                    "cibadmin --delete --force --xpath %s || true\n"
-                        .formatted(Shell.quote("//*[@id='" + id + "']")))
-            .collect(Collectors.joining());
-    return """
-        waited=0
-        until cibadmin --query > /dev/null 2>&1 && crm_node --quorum 2> /dev/null | grep -q 1; do
-          [ $waited -lt 120 ] || { echo 'the nodes do not find each other' >&2; exit 1; }
-          [ $((waited %% 10)) != 9 ] || progress 'waiting until the nodes have found each other'
-          waited=$((waited + 1)); sleep 1
-        done
-        sh %3$s go-on
-        copy=$(mktemp --suffix=.xml)
-        cibadmin --query > "$copy"
-        export CIB_file="$copy"
-        %1$scibadmin --modify --allow-create --scope configuration --xml-file %2$s
-        cibadmin --query --scope configuration > "$copy.new"
-        unset CIB_file
-        # it warns that nobody is online, for a copy keeps nothing of that
-        said=$(crm_verify --verbose --xml-file "$copy" 2>&1) || case $said in
-          *'Errors found'*) printf '%%s\\n' "$said" >&2; exit 1 ;;
-        esac
-        cibadmin --replace --scope configuration --xml-file "$copy.new"
-        rm -- "$copy" "$copy".new"""
-        .formatted(without, CANDIDATE, Scripts.HOLD);
-  }
-
-  private Guard isSettled() {
-    String resources = members.resources().stream().map(Cib::id).collect(Collectors.joining(" "));
-    return Guard.that(
-        "Pacemaker has everything in use, and can cut every node's power",
-        """
-        waited=0
-        for id in %1$s %2$s; do
-          until crm_resource --locate --resource "$id" 2> /dev/null | grep -q 'is running on'; do
-            [ $waited -lt 300 ] || { echo "$id does not run"; crm_mon --one-shot | tail -n 20; exit 1; }
-            waited=$((waited + 1)); sleep 1
-          done
-        done"""
-            .formatted(
-                resources,
-                members.nodes().stream().map(Cib::board).collect(Collectors.joining(" "))));
   }
 
   private Optional<Step> decide(NodeName node) {

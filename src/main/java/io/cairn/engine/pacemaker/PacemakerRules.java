@@ -4,6 +4,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.Finding;
 import io.cairn.engine.Health;
 import io.cairn.engine.NodeState;
+import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,27 +47,8 @@ record PacemakerRules(Context context, Members members) {
     if (!isFirst) {
       return findings;
     }
-    for (NodeName other : members.nodes()) {
-      if (seen(other).filter(PacemakerFacts::isUp).isPresent() && !seen.sees(other)) {
-        findings.add(
-            Finding.warning("HA-06", "Nodes do not hear each other")
-                .at(other.text())
-                .saw(node + " does not see it, though Pacemaker runs on both", "all see each other")
-                .because(
-                    "When one of them dies, the other one may not take over.",
-                    "It takes some seconds after a boot. If it stays, something is in the way of UDP"
-                        + " ports 5405 and 5406; on "
-                        + node
-                        + ":\n  corosync-cfgtool -s"));
-      }
-      // a node's board is looked after by another one, which can take over as well
-      boolean canBe =
-          members.nodes().stream()
-              .anyMatch(each -> !each.equals(other) && seen.sees(each) && !seen.isAside(each));
-      if (canBe) {
-        board(other, seen.resource(Cib.board(other)), node).ifPresent(findings::add);
-      }
-    }
+    renumbered(node).ifPresent(findings::add);
+    members.nodes().forEach(other -> findings.addAll(about(other, node, seen)));
     if (seen.isHeld()) {
       findings.add(
           Finding.note("HA-03", "Pacemaker only looks on")
@@ -82,6 +64,65 @@ record PacemakerRules(Context context, Members members) {
     }
     seen.failures().forEach(failure -> findings.add(failed(failure, seen.isGivenUp(failure))));
     return findings;
+  }
+
+  /** What one node sees of another, or of itself. */
+  private List<Finding> about(NodeName other, NodeName node, PacemakerFacts seen) {
+    List<Finding> findings = new ArrayList<>();
+    if (seen(other).filter(PacemakerFacts::isUp).isPresent() && !seen.sees(other)) {
+      findings.add(
+          Finding.warning("HA-06", "Nodes do not hear each other")
+              .at(other.text())
+              .saw(node + " does not see it, though Pacemaker runs on both", "all see each other")
+              .because(
+                  "When one of them dies, the other one may not take over.",
+                  "It takes some seconds after a boot. If it stays, something is in the way of UDP"
+                      + " ports 5405 and 5406; on "
+                      + node
+                      + ":\n  corosync-cfgtool -s"));
+    }
+    // while it is held it looks at no copy, and nobody takes over anyway
+    if (seen.sees(other) && !seen.isHeld()) {
+      members.resources().stream()
+          .filter(resource -> seen.isBehind(other, resource))
+          .forEach(resource -> findings.add(behind(other, resource)));
+    }
+    // a node's board is looked after by another one, which can take over as well
+    boolean canBe =
+        members.nodes().stream()
+            .anyMatch(each -> !each.equals(other) && seen.sees(each) && !seen.isAside(each));
+    if (canBe) {
+      board(other, seen.resource(Cib.board(other)), node).ifPresent(findings::add);
+    }
+    return findings;
+  }
+
+  private Optional<Finding> renumbered(NodeName node) {
+    List<String> there = CorosyncConfig.numbered(context.facts(node).orElseThrow());
+    List<String> wanted = members.nodes().stream().map(NodeName::text).toList();
+    return wanted.stream().limit(there.size()).toList().equals(there)
+        ? Optional.empty()
+        : Optional.of(
+            Finding.error("HA-08", "Nodes that decide together would change places")
+                .at(node.text())
+                .saw(
+                    String.join(", ", wanted) + " in the file",
+                    String.join(", ", there) + ", and new ones after them")
+                .because(
+                    "Pacemaker knows a node by its place, and takes one that is gone for dead.",
+                    "Keep their order. To take one out, apply the former file with 'failover: manual',"
+                        + " and before the new one, on each node:\n  rm /var/lib/pacemaker/cib/*"));
+  }
+
+  private static Finding behind(NodeName node, Layer.Drbd resource) {
+    return Finding.warning("HA-07", "A copy may not take over yet")
+        .at(node + ": " + resource.name())
+        .saw("Pacemaker takes it for the older one", "two copies that may take over")
+        .because(
+            "When the other node dies now, nobody takes over.",
+            "It ends 15 s after the copies are equal. If they are, and it stays, on any node:\n"
+                + "  crm_attribute --node %s --name %s --delete"
+                    .formatted(node, Cib.behind(resource)));
   }
 
   private static Finding failed(Xml failure, boolean isGivenUp) {
@@ -127,7 +168,9 @@ record PacemakerRules(Context context, Members members) {
                 "When " + of + " dies, nobody takes over what it had in use.",
                 isAsked
                     ? "It takes some seconds after a boot."
-                    : "Mend the way to the board, then on "
+                    : "If it has another password: cairn board "
+                        + of
+                        + "\nOr mend the way to it, then on "
                         + node
                         + ":\n  crm_resource --cleanup --resource "
                         + Cib.board(of)));

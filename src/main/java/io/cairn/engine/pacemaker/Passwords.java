@@ -38,7 +38,8 @@ final class Passwords {
         sync %2$s.new
         mv %2$s.new %2$s
         printf '#!/bin/sh\\ncat %%s\\n' %2$s > %3$s
-        chmod 700 %3$s"""
+        chmod 700 %3$s
+        sync %3$s %1$s"""
         .formatted(HOME, Shell.quote(file(node)), Shell.quote(script(node)));
   }
 }

@@ -19,6 +19,7 @@ final class Scripts {
     String settled = Integer.toString(new CorosyncConfig(members).settled());
     return List.of(
         program(AGENT, STACK),
+        program(FenceAgent.PATH, FenceAgent.TEXT),
         program(POWER_ON, GIVE_POWER),
         script(FencePeer.SCRIPT, FENCE_PEER.replace("@SETTLED@", settled)),
         script(HOLD, HOLDING));
@@ -52,10 +53,8 @@ final class Scripts {
       behind=/var/lib/cairn/pacemaker/behind/$resource
 
       say() { logger --tag cairn-stack --priority "daemon.$1" "$resource: $2"; echo "$2" >&2; }
-      state() {
-        minor=$(drbdadm sh-dev "$resource" 2> /dev/null)
-        [ ! -e /proc/drbd ] || sed -n "s/^ *${minor#/dev/drbd}: //p" /proc/drbd
-      }
+      minor=$(drbdadm sh-dev "$resource" 2> /dev/null)
+      state() { [ ! -e /proc/drbd ] || sed -n "s/^ *${minor#/dev/drbd}: //p" /proc/drbd; }
       # What yields to another resource rests at times: systemd sees to that.
       units() {
         sed -n 's/^Wants=//p' "/etc/systemd/system/$target" | grep -v -e '^cairn-boot-' -e '^cairn-primary-' |
@@ -246,10 +245,12 @@ final class Scripts {
       [ -e @DECIDES@ ] || exit 5
 
       seen() { crm_mon --one-shot --output-as=xml 2> /dev/null | grep "<node name=\\"$peer\\" " | grep ' expected_up=' | head -n 1; }
+      # Who has said it takes it back: so that is on the disk first.
       mark_behind() {
-        crm_attribute --node "$peer" --name "cairn-behind-$resource" --update yes --lifetime forever > /dev/null 2>&1 || return 1
         mkdir -p @HOME@/behind
         echo "$peer" > "@HOME@/behind/$resource"
+        sync "@HOME@/behind/$resource" @HOME@/behind
+        crm_attribute --node "$peer" --name "cairn-behind-$resource" --update yes --lifetime forever > /dev/null 2>&1
       }
 
       # Both write, and only one can go on. The first of the two is quicker, so that not both go.

@@ -8,6 +8,7 @@
  * <pre>
  * /etc/corosync/corosync.conf, authkey            who belongs together, and the key of their talk
  * /usr/lib/ocf/resource.d/cairn/stack             starts, stops and looks after one resource's stack
+ * /usr/sbin/fence_cairn                           says when a node's power is cut
  * /usr/local/lib/cairn/fence-peer.sh              run by DRBD when the copies lose each other
  * /usr/local/lib/cairn/pacemaker.sh               holds Pacemaker while Cairn changes something
  * /var/lib/cairn/pacemaker/decides                is there while Pacemaker decides

@@ -127,23 +127,31 @@ final class Board {
         return;
       }
       NodeName node = new NodeName(path[0]);
-      if (Files.exists(folder.node(node).brokenBoard())) {
+      if (has(node, BoardFault.BROKEN)) {
         return;
       }
-      if (exchange.getRequestMethod().equals("POST")) {
+      if (has(node, BoardFault.REFUSING)) {
+        say(exchange, 401, "{}");
+      } else if (has(node, BoardFault.LYING)) {
+        say(exchange, 200, system(node, Power.OFF));
+      } else if (exchange.getRequestMethod().equals("POST")) {
         reset(node, body);
         say(exchange, 200, "{}");
       } else {
-        say(exchange, 200, system(node));
+        say(exchange, 200, system(node, power.of(node)));
       }
     }
   }
 
-  private String system(NodeName node) {
+  private boolean has(NodeName node, BoardFault fault) {
+    return Files.exists(folder.node(node).board(fault));
+  }
+
+  private static String system(NodeName node, Power said) {
     return """
         {"Id": "%1$s", "PowerState": "%2$s",
          "Actions": {"#ComputerSystem.Reset": {"target": "%3$s%1$s/Actions/ComputerSystem.Reset"}}}"""
-        .formatted(node, power.of(node) == Power.ON ? "On" : "Off", SYSTEMS);
+        .formatted(node, said == Power.ON ? "On" : "Off", SYSTEMS);
   }
 
   /** The body is as in {@code {"ResetType": "ForceOff"}}. */

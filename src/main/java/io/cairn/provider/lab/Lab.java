@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -185,20 +186,20 @@ public final class Lab {
     new SwitchControl(folder).ask(one + " " + other + " " + state.words());
   }
 
-  /**
-   * Breaks or mends a node's management board: broken, it ends every connection without an answer.
-   */
-  public void board(NodeName node, boolean works) {
+  /** Gives a node's management board these faults, and no others. */
+  public void board(NodeName node, Set<BoardFault> faults) {
     requireNode(node);
-    Path broken = folder.node(node).brokenBoard();
-    try {
-      if (works) {
-        Files.deleteIfExists(broken);
-      } else {
-        Files.writeString(broken, "");
+    for (BoardFault fault : BoardFault.values()) {
+      Path mark = folder.node(node).board(fault);
+      try {
+        if (faults.contains(fault)) {
+          Files.writeString(mark, "");
+        } else {
+          Files.deleteIfExists(mark);
+        }
+      } catch (IOException e) {
+        throw new LabFailure("Could not write " + mark, e);
       }
-    } catch (IOException e) {
-      throw new LabFailure("Could not write " + broken, e);
     }
   }
 

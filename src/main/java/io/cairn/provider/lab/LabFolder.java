@@ -3,6 +3,7 @@ package io.cairn.provider.lab;
 import io.cairn.graph.ClusterName;
 import io.cairn.graph.NodeName;
 import java.nio.file.Path;
+import java.util.Locale;
 
 /**
  * The files of one lab.
@@ -129,9 +130,9 @@ record LabFolder(Path path, Path sockets) {
       return path.resolve("ssh-port");
     }
 
-    /** Is there while its management board is broken. */
-    Path brokenBoard() {
-      return path.resolve("board-is-broken");
+    /** Is there while its management board has that fault. */
+    Path board(BoardFault fault) {
+      return path.resolve("board-is-" + fault.name().toLowerCase(Locale.ROOT));
     }
 
     /** Path of its control socket. */

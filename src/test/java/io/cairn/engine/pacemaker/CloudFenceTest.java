@@ -55,7 +55,7 @@ class CloudFenceTest {
     NodeName node = new NodeName("web1");
     Golden.check(
         "decides/machines-of-a-cloud.txt",
-        new BoardQuestion(node, cluster.node(node).fence().orElseThrow()).shell()
+        BoardCommand.of(node, cluster).question()
             + "\n\n"
             + new Cib(new Members(cluster), TimeLimits.USUAL).configuration().text());
   }

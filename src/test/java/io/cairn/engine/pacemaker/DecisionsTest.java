@@ -17,7 +17,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,31 +30,6 @@ class DecisionsTest {
 
   DecisionsTest(@TempDir Path folder) {
     this.folder = folder;
-  }
-
-  /** Where the sums on two nodes that lose each other are equal, both are shot at once. */
-  @Test
-  void noTwoNodesHaveAsMuchToLose() {
-    Members members =
-        new Members(
-            cluster(
-                new String[] {"a", "b"}, new String[] {"r0=a b", "r1=b a", "r2=b a", "r3=a b"}));
-    List<Integer> priorities =
-        new Cib(members, TimeLimits.USUAL)
-            .configuration().all("nvpair").stream()
-                .map(Xml::attributes)
-                .filter(pair -> "priority".equals(pair.get("name")))
-                .map(pair -> Integer.valueOf(pair.getOrDefault("value", "")))
-                .toList();
-    assertThat(priorities).hasSize(4);
-    int all = priorities.stream().mapToInt(Integer::intValue).sum();
-    for (int chosen = 0; chosen < 1 << 4; chosen++) {
-      int sum = 0;
-      for (int i = 0; i < 4; i++) {
-        sum += (chosen >> i & 1) * priorities.get(i);
-      }
-      assertThat(sum).isNotEqualTo(all - sum);
-    }
   }
 
   /** Each layer as {@code name: nodes, the preferred one first}; over each lies a file system. */

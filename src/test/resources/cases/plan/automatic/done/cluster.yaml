@@ -4,7 +4,7 @@ nodes:
   db2:    { ssh: root@10.1.0.6, address: 10.0.254.2, fence: { redfish: "https://169.254.77.4/redfish/v1/Systems/db2", user: cairn } }
   client: { ssh: root@10.1.0.9 }
 networks:
-  replication: { subnet: 10.0.254.0/30, interface: eth1 }
+  replication: { subnet: 10.0.254.0/29, interface: eth1 }
   lan:         { subnet: 10.1.0.0/24, interface: eth0 }
 layers:
   r0:   { type: drbd, over: /dev/disk/by-id/virtio-data, nodes: [db1, db2], prefer: db1 }

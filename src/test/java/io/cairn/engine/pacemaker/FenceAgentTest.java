@@ -1,0 +1,94 @@
+package io.cairn.engine.pacemaker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The script itself, between an imitated Pacemaker and an imitated board. */
+class FenceAgentTest {
+  private static final String OF_TWO = "first=a\nimportant=r0 r1\n";
+  private static final String WORKS = "[ $1 = --action=off ] || echo 'Status: ON'";
+
+  private final Path folder;
+
+  FenceAgentTest(@TempDir Path folder) {
+    this.folder = folder;
+  }
+
+  private record Ended(int exit, List<String> calls) {}
+
+  @ParameterizedTest
+  @CsvSource({
+    "a, a, a, b",
+    "a, b, a, b",
+    "b, a, b, a",
+    "b, b, b, a",
+    "'', b, b, a",
+    "'', '', a, b",
+    "a b, b, b, a"
+  })
+  void exactlyOneOfTwoGivesWay(String r0, String r1, String goesOn, String givesWay)
+      throws Exception {
+    program("crm_resource", "case $4 in r0) echo %s ;; r1) echo %s ;; esac".formatted(r0, r1));
+    assertThat(cut(givesWay, OF_TWO, WORKS)).isEqualTo(new Ended(0, List.of("off")));
+    assertThat(cut(goesOn, OF_TWO, WORKS).calls())
+        .containsExactlyInAnyOrder("status", "sleep 5", "off")
+        .endsWith("off");
+  }
+
+  @Test
+  void whoDoesNotKnowWhatWasWhereGivesWay() throws Exception {
+    program("crm_resource", "exit 102");
+    assertThat(cut("b", OF_TWO, WORKS).calls()).contains("sleep 5").endsWith("off");
+  }
+
+  @Test
+  void aMajorityShootsAtOnce() throws Exception {
+    assertThat(cut("a", "", WORKS)).isEqualTo(new Ended(0, List.of("off")));
+  }
+
+  @Test
+  void aNodeWithoutPowerIsNotShot() throws Exception {
+    program("crm_resource", "echo a");
+    Ended ended = cut("a", OF_TWO, "echo 'Status: OFF'; exit 2");
+    assertThat(ended.exit()).isZero();
+    assertThat(ended.calls()).contains("status").doesNotContain("off");
+  }
+
+  /** Agents end with 2 for a wrong option as well as for a node without power. */
+  @ParameterizedTest
+  @CsvSource({"1", "2"})
+  void aBoardThatSaysNothingProvesNothing(int exit) throws Exception {
+    program("crm_resource", "echo a");
+    assertThat(cut("a", OF_TWO, "exit " + exit).exit()).isEqualTo(exit);
+  }
+
+  private Ended cut(String node, String more, String board) throws Exception {
+    Path calls = Files.writeString(folder.resolve("calls"), "");
+    program("board", "echo \"${1#--action=}\" >> calls\n" + board);
+    program("sleep", "echo \"sleep $1\" >> calls");
+    Path input =
+        Files.writeString(
+            folder.resolve("input"), "action=off\ncommand=board\nof=" + node + "\n" + more);
+    ProcessBuilder agent =
+        new ProcessBuilder("sh", "-c", "trap wait EXIT\n" + FenceAgent.TEXT)
+            .directory(folder.toFile())
+            .redirectInput(input.toFile());
+    agent.environment().put("PATH", folder + ":/usr/bin:/bin");
+    return new Ended(agent.start().waitFor(), Files.readAllLines(calls));
+  }
+
+  private void program(String name, String text) throws IOException {
+    Files.setPosixFilePermissions(
+        Files.writeString(folder.resolve(name), "#!/bin/sh\n" + text + "\n"),
+        PosixFilePermissions.fromString("rwx------"));
+  }
+}
