@@ -80,7 +80,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
   /** What has to come of it, in one sentence. */
   public String expected() {
     String others = others().stream().map(NodeName::text).collect(Collectors.joining(" or "));
-    if (isShared()) {
+    if (isShared() || isUpToMajority()) {
       return ofBoth(others);
     }
     return switch (failure) {
@@ -119,6 +119,15 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
     };
   }
 
+  /** Of two that lose each other, that one goes on with which the further nodes stay. */
+  private boolean isUpToMajority() {
+    Stream<NodeName> deciding =
+        cluster.layers().values().stream()
+            .filter(Layer.Drbd.class::isInstance)
+            .flatMap(resource -> cluster.nodesOf(resource).stream());
+    return failure == Failure.LINKS && isAutomatic() && deciding.distinct().count() > 2;
+  }
+
   /** Whether both nodes are at work at the same time. */
   boolean isShared() {
     return resources.stream().anyMatch(Layer.Drbd::isShared);
@@ -126,7 +135,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
 
   /** Where what was in use has to be in the end. */
   public End end() {
-    if (isShared()) {
+    if (isShared() || isUpToMajority()) {
       return End.ANY_NODE;
     }
     return switch (failure) {

@@ -37,6 +37,10 @@ class DrillTest {
         failover: %s
         """
             .formatted(failover);
+    return parse(text);
+  }
+
+  private static Cluster parse(String text) {
     return switch (ClusterFile.parse("test.yaml", text)) {
       case ParseResult.Parsed(var file) -> file.cluster();
       case ParseResult.Rejected(var problems) ->
@@ -69,6 +73,27 @@ class DrillTest {
   void nothingIsTriedWhereNothingIsInUse() {
     Drill idle = new Drill(cluster("automatic"), Failure.POWER, N1, List.of());
     assertThat(idle.impossible()).contains("nothing in use on n1 has a copy on another node");
+  }
+
+  @Test
+  void ofThreeNodesTheOneInUseMayLoseItsPowerWhenItIsCutOff() {
+    Cluster three =
+        parse(
+            """
+            cluster: test
+            nodes:
+              n1: { ssh: root@10.1.0.5, address: 10.0.254.1, fence: { ipmi: 10.1.9.5, user: cairn } }
+              n2: { ssh: root@10.1.0.6, address: 10.0.254.2, fence: { ipmi: 10.1.9.6, user: cairn } }
+              n3: { ssh: root@10.1.0.7, address: 10.0.254.3, fence: { ipmi: 10.1.9.7, user: cairn } }
+            networks: { replication: { subnet: 10.0.254.0/29, interface: eth1 } }
+            layers:
+              r0: { type: drbd, over: /dev/disk/by-id/virtio-a, nodes: [n1, n2] }
+              r1: { type: drbd, over: /dev/disk/by-id/virtio-b, nodes: [n2, n3] }
+            failover: automatic
+            """);
+    List<Layer.Drbd> inUse = List.of((Layer.Drbd) three.layer(new LayerName("r0")));
+    assertThat(new Drill(three, Failure.LINKS, N1, inUse).end()).isEqualTo(Drill.End.ANY_NODE);
+    assertThat(drill("automatic", Failure.LINKS).end()).isEqualTo(Drill.End.SAME_NODE);
   }
 
   @Test

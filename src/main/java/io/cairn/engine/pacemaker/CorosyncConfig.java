@@ -23,12 +23,17 @@ record CorosyncConfig(Members members) {
    * consensus; Red Hat Enterprise Linux 5, Cluster Administration, E.3).
    */
   private int consensus() {
-    return members.nodes().size() == 2 ? TOKEN / 5 : TOKEN * 12 / 10;
+    return members.nodes().size() == 2 ? TOKEN / 5 : token() * 12 / 10;
+  }
+
+  /** Corosync adds 650 ms for each node beyond two (corosync.conf(5), token_coefficient). */
+  private int token() {
+    return TOKEN + 650 * (members.nodes().size() - 2);
   }
 
   /** Seconds after which everybody knows who is lost. */
   int settled() {
-    return Math.ceilDiv(TOKEN + consensus(), 1000);
+    return Math.ceilDiv(token() + consensus(), 1000);
   }
 
   /** Whether a node's file says something else about times alone: those it takes over at work. */

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,14 @@ class DecisionsTest {
 
   DecisionsTest(@TempDir Path folder) {
     this.folder = folder;
+  }
+
+  /** Corosync 3.1.7 logs a token of 3650 ms there, and takes too short a consensus silently. */
+  @Test
+  void threeNodesHaveTimeToAgree() {
+    Cluster three = cluster(new String[] {"a", "b", "c"}, new String[] {"r0=a b", "r1=b c"});
+    assertThat(new CorosyncConfig(new Members(three)).file().text().lines())
+        .contains("  consensus: 4380");
   }
 
   /** Each layer as {@code name: nodes, the preferred one first}; over each lies a file system. */
