@@ -80,7 +80,7 @@ final class Making {
       thin_out() {
         # where this clock is the one that is wrong, the new backup would count as an old one
         [ -z "$ahead" ] || { progress 'a backup is from the future: old ones are kept until that is mended'; return; }
-        forget_old || { at_place unlock > /dev/null 2>&1 && forget_old; } ||
+        forget_old || { grep -q 'already locked' "$out" && at_place unlock > /dev/null 2>&1 && forget_old; } ||
           # restic's last line advises to take the lock away
           if grep -q 'already locked' "$out"; then progress 'a lock of another backup is there: old ones are kept until the next time'
           else progress "old ones are kept until the next time: $(tail -n 1 "$out")"; fi
