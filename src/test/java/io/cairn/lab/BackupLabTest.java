@@ -64,15 +64,7 @@ class BackupLabTest {
     aServiceIsStartedWithWhatComesBack(program);
 
     // one that is being made does not hold up a move, and leaves nothing
-    program
-        .on(
-            "db1",
-            "head -c 200M /dev/urandom > /srv/data/large; echo first > /srv/data/note\n"
-                + "rm --force /run/cairn/backup/data.out\n"
-                + "systemd-run --quiet --property=PartOf=srv-data.mount --property=After=srv-data.mount"
-                + " sh /usr/local/lib/cairn/backup.sh run data /srv/data\n"
-                + "until grep -q -s % /run/cairn/backup/data.out; do sleep 1; done")
-        .exits(0);
+    beginALongOne(program, "db1");
     program.cairn("move", "data", "db2", "--yes", "--lab").exits(0);
     program.on("db1", "! lvs --noheadings -o lv_name | grep backup").exits(0);
     program.on("db2", "rm /srv/data/large").exits(0);
@@ -109,8 +101,46 @@ class BackupLabTest {
 
     aVolumeComesBackBlockByBlock(program);
     aBackupFromTheFutureHoldsUpNoOther(program);
+    aPowerCutInTheMiddleLeavesNothing(program);
+    anotherHostKeyIsNamed(program);
     program.cairn("plan", "--lab").exits(0);
     program.cairn("lab", "down").exits(0);
+  }
+
+  private static void beginALongOne(Program program, String node) {
+    program
+        .on(
+            node,
+            """
+            head -c 200M /dev/urandom > /srv/data/large
+            rm --force /run/cairn/backup/data.out
+            systemd-run --quiet --property=PartOf=srv-data.mount --property=After=srv-data.mount \
+            sh /usr/local/lib/cairn/backup.sh run data /srv/data
+            until grep -q -s % /run/cairn/backup/data.out; do sleep 1; done""")
+        .exits(0);
+  }
+
+  private static void aPowerCutInTheMiddleLeavesNothing(Program program) {
+    beginALongOne(program, "db2");
+    program.cairn("lab", "power", "off", "db2").exits(0);
+    program.cairn("failover", "data", "db1", "--yes", "--lab").exits(0);
+    program.on("db1", "rm /srv/data/large").exits(0);
+    program.cairn("backup", "run", "data", "--lab").exits(0);
+    program.cairn("lab", "power", "on", "db2").exits(0);
+    program.cairnUntil(said -> said.text().contains("BACKUP-06"), "status", "--lab");
+    program.cairn("rejoin", "db2", "--yes", "--lab").exits(0);
+    program.cairn("apply", "--yes", "--lab").exits(0);
+    program.on("db2", "! lvs --noheadings -o lv_name | grep backup").exits(0);
+  }
+
+  private static void anotherHostKeyIsNamed(Program program) {
+    program
+        .on("db1", "cd /var/lib/cairn/backup && echo 10.1.0.7 $(cat key.pub) > known_hosts")
+        .exits(0);
+    program.cairn("backup", "run", "web", "--lab").exits(1);
+    assertThat(program.cairn("status", "--lab").text()).contains("BACKUP-01", "Host key");
+    program.on("db1", "rm /var/lib/cairn/backup/known_hosts").exits(0);
+    program.cairn("backup", "run", "web", "--lab").exits(0);
   }
 
   /** A backup with which it does not start is no good. */

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What one node answered about its backups.
@@ -43,7 +44,9 @@ record BackupFacts(
           done
           for link in /etc/systemd/system/*.wants/cairn-backup-*.timer; do
             [ ! -L "$link" ] || echo "enabled:${link##*/} yes"
-          done""");
+          done
+          """
+              + LeftSnapshot.FIND);
 
   BackupFacts {
     words = Map.copyOf(words);
@@ -131,10 +134,25 @@ record BackupFacts(
 
   /** The timers that start with what they are for. */
   List<String> timers() {
-    return words.keySet().stream()
-        .filter(word -> word.startsWith("enabled:cairn-backup-"))
-        .map(word -> word.substring("enabled:".length()))
-        .sorted()
+    return named("enabled:").toList();
+  }
+
+  List<LeftSnapshot> leftSnapshots() {
+    return named("left:")
+        .filter(LayerName::isValid)
+        .flatMap(
+            layer ->
+                text("left:" + layer)
+                    .filter(LayerName::isValid)
+                    .map(group -> new LeftSnapshot(new LayerName(group), new LayerName(layer)))
+                    .stream())
         .toList();
+  }
+
+  private Stream<String> named(String kind) {
+    return words.keySet().stream()
+        .filter(word -> word.startsWith(kind))
+        .map(word -> word.substring(kind.length()))
+        .sorted();
   }
 }

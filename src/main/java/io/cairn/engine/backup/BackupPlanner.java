@@ -154,6 +154,7 @@ record BackupPlanner(Context context, Backup backup) {
   private List<Step> on(NodeName node, NodeFacts facts) {
     List<Step> steps = new ArrayList<>();
     prepare(node, facts).ifPresent(steps::add);
+    BackupFacts.of(facts).leftSnapshots().forEach(left -> steps.add(left.removal(node)));
     List<Item> items = on(node, cluster(), backup);
     for (Item item : items) {
       schedule(item, node, facts).ifPresent(steps::add);

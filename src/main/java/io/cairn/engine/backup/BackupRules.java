@@ -41,7 +41,11 @@ record BackupRules(Context context, Backup backup) {
 
   private List<Finding> on(NodeName node) {
     return context.facts(node).map(BackupFacts::of).stream()
-        .flatMap(seen -> usedOn(node).stream().flatMap(item -> about(item, node, seen)))
+        .flatMap(
+            seen ->
+                Stream.concat(
+                    usedOn(node).stream().flatMap(item -> about(item, node, seen)),
+                    seen.leftSnapshots().stream().map(left -> left.finding(node))))
         .toList();
   }
 
@@ -61,8 +65,8 @@ record BackupRules(Context context, Backup backup) {
     List<NodeState> states = new ArrayList<>();
     for (NodeName node : context.cluster().nodes().keySet()) {
       List<Item> items = usedOn(node);
-      if (!items.isEmpty() && context.facts(node).isPresent()) {
-        List<Finding> findings = on(node);
+      List<Finding> findings = on(node);
+      if (context.facts(node).isPresent() && !(items.isEmpty() && findings.isEmpty())) {
         states.add(
             new NodeState(
                 node,
@@ -70,7 +74,11 @@ record BackupRules(Context context, Backup backup) {
                 findings.stream().allMatch(found -> found.severity() == Finding.Severity.NOTE)
                     ? Health.OK
                     : Health.DEGRADED,
-                items.stream().map(item -> inWords(item, node)).collect(Collectors.joining(", ")),
+                items.isEmpty()
+                    ? "nothing"
+                    : items.stream()
+                        .map(item -> inWords(item, node))
+                        .collect(Collectors.joining(", ")),
                 findings));
       }
     }

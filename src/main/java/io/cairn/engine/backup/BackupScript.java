@@ -98,7 +98,7 @@ final class BackupScript {
         swap) mount=$3 path=${4-}; swap ;;
         find) id=$3 device=$4; find_image ;;
         write) id=$3 device=$4; write ;;
-        forget) at_place forget "$3"; look ;;
+        forget) at_place unlock; at_place forget "$3"; look ;;
         adopt) adopt ;;
         bucket) enter_bucket ;;
         *) echo "$0: $verb is nothing that it does" >&2; exit 2 ;;

@@ -19,6 +19,12 @@ class BackupFactsTest {
   }
 
   @Test
+  void aVolumeWithoutTheTagIsNoSnapshotOfABackup() {
+    assertThat(BackupFacts.parse("left:data   vg\nleft:theirs \nleft:a;b vg\n").leftSnapshots())
+        .containsExactly(new LeftSnapshot(new LayerName("vg"), DATA));
+  }
+
+  @Test
   void clocksMayDifferALittle() {
     BackupFacts seen = BackupFacts.parse(NOTED + "now 8000");
     assertThat(seen.last(DATA)).contains(Instant.ofEpochSecond(9000));
