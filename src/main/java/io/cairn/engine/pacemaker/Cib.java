@@ -56,7 +56,12 @@ record Cib(Members members, TimeLimits limits) {
                 "120s",
                 // as often as migration-threshold says, as with everything else that fails
                 "start-failure-is-fatal",
-                "false"));
+                "false",
+                // above it Pacemaker starts one thing after the other; and when a node has just
+                // died,
+                // all that waits for DRBD counts as load (proc_loadavg(5))
+                "load-threshold",
+                "1000%"));
   }
 
   private List<Xml> resources() {
