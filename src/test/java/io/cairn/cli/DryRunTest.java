@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +30,8 @@ class DryRunTest {
   private static final Path CASE = Path.of("src/test/resources/cases/plan/vps/with-snapshots");
   private static final Engines ENGINES = AllEngines.build();
 
-  private final List<String> asked = new ArrayList<>();
+  // all nodes are asked at the same time
+  private final List<String> asked = new CopyOnWriteArrayList<>();
 
   /** A recorded node that notes each script it is given, and with what claim. */
   private record Noting(Host host, Claim claim, List<String> asked) implements Host {
