@@ -5,6 +5,7 @@ import io.cairn.engine.Effect;
 import io.cairn.engine.Mark;
 import io.cairn.engine.Shell;
 import io.cairn.engine.Step;
+import io.cairn.engine.UnitParts;
 import io.cairn.engine.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Failover;
@@ -176,15 +177,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
                   "Take away the disk below the copies on " + node,
                   drbd("detach --force") + "; sleep " + seconds() + "; " + drbd("attach")));
       case SERVICE ->
-          List.of(
-              step(
-                  node,
-                  "Kill what runs over the data on " + node,
-                  Shell.join(
-                      Stream.concat(
-                              Stream.of("systemctl", "kill", "--signal=KILL", "--"),
-                              services().stream())
-                          .toList())));
+          List.of(step(node, "Kill what runs over the data on " + node, kill(services())));
       case BOARD -> {
         List<Step> steps = new ArrayList<>();
         others()
@@ -262,6 +255,13 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
 
   private long seconds() {
     return failure.lasts().toSeconds();
+  }
+
+  private static String kill(List<String> units) {
+    return units.stream()
+        .map(Shell::quote)
+        .map(unit -> "systemctl kill --signal=KILL -- %s $(%s)".formatted(unit, UnitParts.of(unit)))
+        .collect(Collectors.joining("; "));
   }
 
   private String cut(List<String> addresses) {

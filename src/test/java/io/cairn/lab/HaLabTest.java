@@ -30,9 +30,19 @@ class HaLabTest {
         data: { type: ext4, over: r0, mount: /srv/data }
         ip:   { type: address, over: data, network: lan, address: 10.1.0.30/24 }
         log:  { type: service, over: [data, ip], unit: log.service, ready: 7000 }
+        all:  { type: service, over: data, unit: all.service }
       failover: automatic
       lab: { system: debian/12, memory: 1G, disks: { data: 512M } }
       """;
+
+  /** As PostgreSQL has it on Debian: one unit that only stands for another. */
+  private static final String PARTS =
+      """
+      cd /etc/systemd/system
+      printf '[Unit]\\nWants=part.service\\n[Service]\\nType=oneshot\\nRemainAfterExit=yes\\nExecStart=/bin/true\\n' > all.service
+      printf '[Install]\\nWantedBy=multi-user.target\\n' >> all.service
+      printf '[Unit]\\nPartOf=all.service\\nBefore=all.service\\n[Service]\\nExecStart=/bin/sleep infinity\\n' > part.service
+      systemctl daemon-reload""";
 
   /** Appends the number of each record that was acknowledged, with the seconds since the epoch. */
   private static final String WRITE =
@@ -56,6 +66,7 @@ class HaLabTest {
     String service = Files.readString(Path.of("bench.d/log-service.sh"));
     for (String node : List.of("db1", "db2")) {
       program.on(node, service).exits(0);
+      program.on(node, PARTS).exits(0);
     }
     nobodyDecidesWithoutBoardsThatWork(program);
     program.cairn("apply", "--yes", "--lab").exits(0);
@@ -63,7 +74,8 @@ class HaLabTest {
     program.on("client", WRITE).exits(0);
     Acknowledged.await(program, 5);
 
-    for (String failure : List.of("power", "service", "second", "links")) {
+    whatWasKilledRunsAgain(program);
+    for (String failure : List.of("power", "second", "links")) {
       program.cairn("drill", failure, "--lab").exits(0);
       program.awaitHealthy("ha");
     }
@@ -82,6 +94,14 @@ class HaLabTest {
     List<String> kept = program.on("db1", "cat /srv/data/log").exits(0).text().lines().toList();
     assertThat(kept).containsAll(told.lines().toList());
     program.cairn("lab", "down").exits(0);
+  }
+
+  private static void whatWasKilledRunsAgain(Program program) {
+    String process = "systemctl show --property=MainPID --value part.service";
+    String before = program.on("db1", process).exits(0).text().strip();
+    program.cairn("drill", "service", "--lab").exits(0);
+    assertThat(program.on("db1", process).exits(0).text().strip()).isNotIn(before, "0");
+    program.awaitHealthy("ha");
   }
 
   private static void nobodyDecidesWithoutBoardsThatWork(Program program) {

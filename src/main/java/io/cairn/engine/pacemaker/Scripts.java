@@ -2,6 +2,7 @@ package io.cairn.engine.pacemaker;
 
 import io.cairn.engine.FencePeer;
 import io.cairn.engine.ManagedFile;
+import io.cairn.engine.UnitParts;
 import java.util.List;
 
 /** What Pacemaker and DRBD run on the nodes. */
@@ -18,7 +19,7 @@ final class Scripts {
   static List<ManagedFile> all(Members members) {
     String settled = Integer.toString(new CorosyncConfig(members).settled());
     return List.of(
-        program(AGENT, STACK),
+        program(AGENT, STACK.replace("@DEAD@\n", UnitParts.dead("\"$1\"").indent(2))),
         program(FenceAgent.PATH, FenceAgent.TEXT),
         program(POWER_ON, GIVE_POWER),
         script(FencePeer.SCRIPT, FENCE_PEER.replace("@SETTLED@", settled)),
@@ -83,6 +84,12 @@ final class Scripts {
         timeout 40 systemctl start -- "$1"
       }
 
+      # A package's unit may only stand for others, as postgresql.service does.
+      dead_parts() {
+        case $1 in cairn-* | *.mount) return 0 ;; esac
+      @DEAD@
+      }
+
       monitor() {
         now=$(state)
         case $now in
@@ -94,9 +101,13 @@ final class Scripts {
         case $now in 'cs:Connected '*' ds:UpToDate/UpToDate '*) forgive ;; esac
         for unit in $(units); do
           case $(systemctl is-active -- "$unit") in
-            active | activating | reloading) ;;
-            *) again "$unit" || { say err "$unit does not run"; return 1; } ;;
+            active) dead=$(dead_parts "$unit") ;;
+            activating | reloading) dead='' ;;
+            *) dead=$unit ;;
           esac
+          for each in $dead; do
+            again "$each" || { say err "$each does not run"; return 1; }
+          done
         done
       }
 

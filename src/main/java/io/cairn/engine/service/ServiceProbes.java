@@ -3,6 +3,7 @@ package io.cairn.engine.service;
 import io.cairn.engine.Probe;
 import io.cairn.engine.Ready;
 import io.cairn.engine.Shell;
+import io.cairn.engine.UnitParts;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
@@ -38,14 +39,15 @@ final class ServiceProbes {
             unit %s; printf 'unit %%s\\nenabled %%s\\nresult %%s\\n' "$active" "$enabled" "$result"
             """
                 .formatted(Shell.quote(layer.unit())));
-    layer
-        .ready()
-        .map(Ready::test)
-        .ifPresent(
-            test ->
-                script.append(
-                    "[ \"$active\" != active ] || { %s; } > /dev/null 2>&1 || echo 'silent yes'\n"
-                        .formatted(test)));
+    String works =
+        layer
+            .ready()
+            .map(Ready::test)
+            .orElseGet(
+                () -> "[ -z \"$(%s)\" ]".formatted(UnitParts.dead(Shell.quote(layer.unit()))));
+    script.append(
+        "[ \"$active\" != active ] || { %s; } > /dev/null 2>&1 || echo 'silent yes'\n"
+            .formatted(works));
     ServiceUnit.mounts(layer, cluster)
         .forEach(
             mount ->
