@@ -64,14 +64,18 @@ final class AddressUnit {
     return ManagedFile.whole(Units.path(name(layer, cluster)), text);
   }
 
+  // Clients wait for this, and arping(8) counts in whole seconds. So its two questions, of which
+  // one
+  // may get lost, overlap; and nobody waits for the second that it idles after it has told the
+  // neighbours (iputils 20221126, arping.c, event_loop)
   private static String start(Layer.Address layer, Cluster cluster) {
     String address = layer.address().address().toString();
     String device = device(layer, cluster);
     return layer.address().address().isIpv4()
         ? """
-          ExecStartPre=/usr/bin/arping -D -q -c 2 -w 2 -I %2$s %1$s
+          ExecStartPre=/bin/sh -c 'ask() { arping -D -q -c 1 -w 1 -I %2$s %1$s; }; ask & sleep 0.2; ask && wait $$!'
           ExecStart=/sbin/ip address replace %3$s
-          ExecStartPost=-/usr/bin/arping -U -q -c 1 -I %2$s %1$s
+          ExecStartPost=-/usr/bin/setsid --fork arping -U -q -c 1 -I %2$s %1$s
           """
             .formatted(address, device, onInterface(layer, cluster))
         : """
