@@ -55,7 +55,7 @@ final class DrillCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       arity = "0..1",
-      paramLabel = "power|hang|link|links|disk|service|board|second",
+      paramLabel = "power|hang|link|lan|links|disk|service|board|second",
       description = "what fails")
   private @Nullable String failure;
 

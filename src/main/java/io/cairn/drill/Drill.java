@@ -30,6 +30,8 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
 
   private static final String POWER_OFF = "echo o > /proc/sysrq-trigger";
 
+  private static final String UNDISTURBED = "work goes on where it is, by the link for the copies";
+
   public Drill {
     resources = List.copyOf(resources);
   }
@@ -48,6 +50,10 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
     }
     return switch (failure) {
       case POWER, LINK, LINKS, DISK -> Optional.empty();
+      case LAN ->
+          lan().isEmpty()
+              ? Optional.of("the file names no address of the other nodes but that for the copies")
+              : Optional.empty();
       case SECOND ->
           isShared()
               ? Optional.of(
@@ -91,6 +97,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
               : "all starts again by itself when %s has booted".formatted(node);
       case LINK ->
           "work goes on on %s after some seconds, and the other copy catches up".formatted(node);
+      case LAN -> UNDISTURBED;
       case LINKS ->
           isAutomatic()
               ? "%s goes on, %s loses its power before it could, and joins again"
@@ -111,6 +118,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
       case POWER, HANG ->
           "%s goes on when the power of %s is cut for certain, and %s joins again"
               .formatted(others, node, node);
+      case LAN -> UNDISTURBED;
       case LINK, LINKS, SECOND ->
           "one of %s and %s loses its power, the other one goes on, and it joins again"
               .formatted(node, others);
@@ -142,7 +150,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
     return switch (failure) {
       case POWER -> isAutomatic() ? End.OTHER_NODE : End.SAME_NODE;
       case HANG, BOARD -> End.OTHER_NODE;
-      case LINK, LINKS, DISK, SECOND -> End.SAME_NODE;
+      case LINK, LAN, LINKS, DISK, SECOND -> End.SAME_NODE;
       case SERVICE -> End.ANY_NODE;
     };
   }
@@ -164,12 +172,13 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
                   "Have the kernel of " + node + " hang",
                   SOON + "echo 0 > /proc/sys/kernel/panic; echo c > /proc/sysrq-trigger"));
       case LINK -> List.of(step(node, "Cut the link for the copies", cut(copies())));
+      case LAN -> List.of(step(node, "Cut the link of the logins between the nodes", cut(lan())));
       case LINKS ->
           List.of(
               step(
                   node,
                   "Cut all links between " + node + " and the others",
-                  cut(Stream.concat(copies().stream(), logins().stream()).distinct().toList())));
+                  cut(Stream.concat(copies().stream(), lan().stream()).toList())));
       case DISK ->
           List.of(
               step(
@@ -246,10 +255,12 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
         .toList();
   }
 
-  private List<String> logins() {
+  private List<String> lan() {
     return others().stream()
         .flatMap(other -> cluster.node(other).ssh().address().stream())
         .map(IpAddress::toString)
+        .filter(address -> !copies().contains(address))
+        .distinct()
         .toList();
   }
 

@@ -10,6 +10,7 @@ public enum Failure {
   POWER(10, "the node in use loses its power"),
   HANG(10, "its kernel hangs"),
   LINK(45, "the link for the copies is cut, and heals"),
+  LAN(45, "the other link between the nodes, that of their logins, is cut, and heals"),
   LINKS(45, "the nodes are cut off from each other, and meet again"),
   DISK(30, "the node in use loses the disk below its copy, and gets it back"),
   SERVICE(5, "what runs over the data is killed"),

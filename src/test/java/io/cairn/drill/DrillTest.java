@@ -66,7 +66,7 @@ class DrillTest {
     assertThat(
             Arrays.stream(Failure.values())
                 .filter(failure -> drill("manual", failure).impossible().isEmpty()))
-        .containsExactly(Failure.POWER, Failure.LINK, Failure.LINKS, Failure.DISK);
+        .containsExactly(Failure.POWER, Failure.LINK, Failure.LAN, Failure.LINKS, Failure.DISK);
   }
 
   @Test
@@ -102,6 +102,30 @@ class DrillTest {
         .containsExactly(
             "systemd-run --quiet --collect sh -c 'ip route add blackhole 10.0.254.2; sleep 45;"
                 + " ip route del blackhole 10.0.254.2'");
+  }
+
+  @Test
+  void theOtherLinkIsCutByItself() {
+    assertThat(scripts(Failure.LAN))
+        .containsExactly(
+            "systemd-run --quiet --collect sh -c 'ip route add blackhole 10.1.0.6; sleep 45;"
+                + " ip route del blackhole 10.1.0.6'");
+  }
+
+  @Test
+  void theOnlyLinkIsNotCutAsTheOtherOne() {
+    Cluster one =
+        parse(
+            """
+            cluster: test
+            nodes:
+              n1: { ssh: root@10.1.0.5, address: 10.1.0.5 }
+              n2: { ssh: root@10.1.0.6, address: 10.1.0.6 }
+            networks: { lan: { subnet: 10.1.0.0/24, interface: eth0 } }
+            layers: { r0: { type: drbd, over: /dev/disk/by-id/virtio-a } }
+            """);
+    List<Layer.Drbd> inUse = List.of((Layer.Drbd) one.layer(new LayerName("r0")));
+    assertThat(new Drill(one, Failure.LAN, N1, inUse).impossible()).isPresent();
   }
 
   private static Answers answers(Answer... all) {

@@ -75,7 +75,7 @@ class HaLabTest {
     Acknowledged.await(program, 5);
 
     whatWasKilledRunsAgain(program);
-    for (String failure : List.of("power", "second", "links")) {
+    for (String failure : List.of("power", "second", "lan", "links")) {
       program.cairn("drill", failure, "--lab").exits(0);
       program.awaitHealthy("ha");
     }
