@@ -77,6 +77,12 @@ final class BackupRestoreCommand implements Callable<Integer> {
     if (!id.matches("latest|[0-9a-f]{8,64}")) {
       throw new Trouble("--id takes one of 'cairn backup list'.");
     }
+    if (all && !id.equals("latest")) {
+      throw new Trouble(
+          "--id names the backup of one layer, and --all takes the last one of each. For an older one:\n"
+              + "  cairn backup restore LAYER --in-place --id "
+              + id);
+    }
     if (all && layer == null && folder == null) {
       return putBack("", "--all");
     }

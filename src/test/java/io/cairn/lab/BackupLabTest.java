@@ -56,6 +56,7 @@ class BackupLabTest {
     BackupPlace.letIn(program, "store");
 
     program.on("db1", "echo first > /srv/data/note; echo page > /srv/web/page").exits(0);
+    program.on("db1", "echo copy > '/srv/web/page [1]'").exits(0);
     program.cairn("backup", "run", "--lab").exits(0);
     assertThat(program.cairn("status", "--lab").exits(0).text()).doesNotContain("BACKUP-01");
     program.on("db1", "! lvs --noheadings -o lv_name | grep backup").exits(0);
@@ -88,6 +89,10 @@ class BackupLabTest {
     program.cairn("backup", "restore", "web", "--to", "/root/web", "--lab").exits(0);
     assertThat(program.on("db1", "cat /root/web/srv/web/page").text()).isEqualTo("page\n");
 
+    program
+        .on("db1", "cd /root/web/etc; [ -s hosts ] && [ ! -e shadow ] && [ ! -e drbd.d ]")
+        .exits(0);
+
     program.on("db2", "echo third > /srv/data/note").exits(0);
     program
         .cairn("backup", "restore", "data", "--in-place", "--id", first, "--yes", "--lab")
@@ -99,12 +104,26 @@ class BackupLabTest {
                 .text())
         .isEqualTo("first\nthird\n");
 
+    aFileIsFoundByItsName(program);
     aVolumeComesBackBlockByBlock(program);
     aBackupFromTheFutureHoldsUpNoOther(program);
     aPowerCutInTheMiddleLeavesNothing(program);
     anotherHostKeyIsNamed(program);
     program.cairn("plan", "--lab").exits(0);
     program.cairn("lab", "down").exits(0);
+  }
+
+  private static void aFileIsFoundByItsName(Program program) {
+    assertThat(
+            program
+                .cairn("backup", "restore", "web", "/srv/web/none", "--to", "/root/one", "--lab")
+                .exits(1)
+                .text())
+        .contains("/srv/web/none is not in that backup");
+    program
+        .cairn("backup", "restore", "web", "/srv/web/page [1]", "--to", "/root/one", "--lab")
+        .exits(0);
+    assertThat(program.on("db1", "cat /root/one/srv/web/*").text()).isEqualTo("copy\n");
   }
 
   private static void beginALongOne(Program program, String node) {
@@ -194,6 +213,9 @@ class BackupLabTest {
 
   /** Nothing lies over it. */
   private static void aVolumeComesBackBlockByBlock(Program program) throws Exception {
+    // where all is such, too, the cluster file goes along
+    assertThat(program.on("db1", "sh /usr/local/lib/cairn/backup.sh list").exits(0).text())
+        .containsPattern("\"paths\":\\[\"[^\"]*/cluster.yaml\"][^}]*\"_disk\"");
     String blocks = program.on("db1", "sha256sum /dev/vg/disk").exits(0).text();
     program.on("db1", "dd if=/dev/urandom of=/dev/vg/disk bs=1M count=3 conv=fsync").exits(0);
     program.cairn("backup", "restore", "disk", "--in-place", "--yes", "--lab").exits(1);

@@ -19,6 +19,7 @@ class RebuildLabTest {
                     .replace(
                         "address: 10.1.0.20/24 }",
                         "address: 10.1.0.20/24, ready: \"systemctl is-active systemd-journald\" }")
+                    .replace("address: 10.1.0.21/24 }", "address: 10.1.0.21/24, backup: false }")
                     .replace(
                         "failover: manual",
                         "backup: { to: \"sftp:root@10.1.0.7:/srv/backup\" }\nfailover: manual")

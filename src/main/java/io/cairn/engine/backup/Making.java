@@ -75,7 +75,7 @@ final class Making {
       }
 
       # shellcheck disable=SC2086
-      forget_old() { of_layer forget --group-by host,tags --keep-within 2d $keep --prune > "$out" 2>&1; }
+      forget_old() { of_layer forget --tag "_$layer" --group-by host,tags --keep-within 2d $keep --prune > "$out" 2>&1; }
 
       thin_out() {
         # where this clock is the one that is wrong, the new backup would count as an old one
@@ -194,9 +194,16 @@ final class Making {
           of_layer backup --stdin --stdin-filename "$layer.img"
       }
 
+      # restic takes either a stream or files: so here the cluster file is a backup of its own, under a name that no layer has.
+      read_cluster_file() {
+        [ ! -e "$home/cluster.yaml" ] || try at_place backup --host "$cluster" --tag "_$layer" "$home/cluster.yaml"
+      }
+
+      # With the settings by which the services have worked on these files, and without the node's keys.
       read_files() {
-        printf '%s\\n' "$from/.cairn" "$from/.cairn-backup" "$without" > "$run/$layer.without"
-        set -- "$from"
+        printf '%s\\n' "$from/.cairn" "$from/.cairn-backup" "$without" '/etc/*shadow*' '/etc/ssh/ssh_host_*' /etc/ssl/private \\
+          /etc/ssl/glusterfs.key /etc/corosync/authkey /etc/drbd.d > "$run/$layer.without"
+        set -- "$from" /etc
         [ ! -e "$home/cluster.yaml" ] || set -- "$@" "$home/cluster.yaml"
         of_layer backup --exclude-file "$run/$layer.without" "$@"
       }
@@ -242,6 +249,7 @@ final class Making {
           at_place forget "$(sed -n 's/^snapshot \\([0-9a-f]*\\) saved$/\\1/p' "$out")" > /dev/null 2>&1 || :
           fail "$from could not be read to its end"
         fi
+        [ -d "$from" ] || read_cluster_file
         progress "$(sed -n 's/^Added to the repo[a-z]*: *\\([^(]*[^( ]\\) *(.*/stored \\1/p' "$out")"
         echo "$begun" > "$home/$layer.last"
         rm -f "$home/$layer.error"

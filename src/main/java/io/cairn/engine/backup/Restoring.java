@@ -65,9 +65,15 @@ final class Restoring {
       restore() {
         mkdir -p -- "${target%/*}/"
         mkdir -- "$target"
-        if [ -n "$path" ]; then of_layer restore "$id" --target "$target" --include "$path"
-        else of_layer restore "$id" --target "$target"; fi
+        set --
+        [ -z "$path" ] || set -- --include "$(pattern "$path")"
+        of_layer restore "$id" --target "$target" "$@" || { rmdir -- "$target" 2> /dev/null; exit 1; }
+        # restic is content where it finds nothing
+        ! rmdir -- "$target" 2> /dev/null || { echo "$path is not in that backup; name it by its whole path" >&2; exit 1; }
       }
+
+      # restic takes a path for a pattern (Go's filepath.Match); * and ? stand for themselves, too.
+      pattern() { printf '%s\\n' "$1" | sed 's/[[\\\\]/\\\\&/g'; }
 
       # What is restored in its place is first fetched into the same file system, while all is in use. Then renaming is
       # enough: wherever that is cut off, the next call goes on.
@@ -120,6 +126,12 @@ final class Restoring {
           [ -e "$own/out" ] || find "$mount" -mindepth 1 -maxdepth 1 ! -name .cairn ! -name lost+found -exec mv -t "$kept" -- {} +
           : > "$own/out"
           find "$own/files$mount" -mindepth 1 -maxdepth 1 ! -name lost+found -exec mv -t "$mount" -- {} +
+          # what the file leaves out of backups stays as it is
+          printf '%s\\n' "$without" | while IFS= read -r each; do
+            [ -n "$each" ] && [ -e "$kept${each#"$mount"}" ] && [ ! -e "$each" ] || continue
+            mkdir -p -- "${each%/*}"
+            mv -T -- "$kept${each#"$mount"}" "$each"
+          done
         fi
         sync --file-system -- "$mount"
         rm -r -f -- "$own"
