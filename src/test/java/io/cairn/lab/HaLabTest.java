@@ -44,7 +44,10 @@ class HaLabTest {
       printf '[Unit]\\nPartOf=all.service\\nBefore=all.service\\n[Service]\\nExecStart=/bin/sleep infinity\\n' > part.service
       systemctl daemon-reload""";
 
-  /** Appends the number of each record that was acknowledged, with the seconds since the epoch. */
+  /**
+   * Appends the number of each record that was acknowledged, with the seconds since the epoch.
+   * Without its pause it leaves an emulated node no time to ask a board.
+   */
   private static final String WRITE =
       """
       cat > /root/write <<'SCRIPT'
@@ -53,6 +56,7 @@ class HaLabTest {
         timeout 2 bash -c 'exec 3<> /dev/tcp/10.1.0.30/7000 && echo '$((n + 1))' >&3 && read -t 2 said <&3 && [ "$said" = '$((n + 1))' ]' 2> /dev/null &&
           echo "$((n + 1)) $(date +%s.%N)" >> /root/acknowledged
         n=$((n + 1))
+        sleep 0.5
       done
       SCRIPT
       rm -f /root/stop /root/acknowledged

@@ -11,6 +11,9 @@ import java.util.List;
  * in beside it has other ids, and stays.
  */
 record Cib(Members members, TimeLimits limits) {
+  /** The same for a question as for cutting the power: a board that is in time for that works. */
+  private static final String BOARD_LIMIT = "120s";
+
   /** On a node whose copy of a resource is behind: it must not take over. */
   static String behind(Layer.Drbd resource) {
     return "cairn-behind-" + resource.name();
@@ -53,7 +56,7 @@ record Cib(Members members, TimeLimits limits) {
                 "stonith-enabled",
                 "true",
                 "stonith-timeout",
-                "120s",
+                BOARD_LIMIT,
                 // as often as migration-threshold says, as with everything else that fails
                 "start-failure-is-fatal",
                 "false",
@@ -137,7 +140,8 @@ record Cib(Members members, TimeLimits limits) {
             // 20 s by itself, in which a busy node may not have started the agent
             Xml.of("operations")
                 .with(
-                    operation(id, "monitor", "10min", "60s"), operation(id, "start", "0s", "60s")));
+                    operation(id, "monitor", "10min", BOARD_LIMIT),
+                    operation(id, "start", "0s", BOARD_LIMIT)));
   }
 
   private List<Xml> constraints() {
