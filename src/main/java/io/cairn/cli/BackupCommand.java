@@ -106,7 +106,7 @@ final class BackupCommand {
   @Command(
       name = "verify",
       description = {
-        "Restores the last backup aside, starts the containers in it without a network, and takes all of that away"
+        "Restores the last backup aside, starts what runs from it without a network, and takes all of that away"
             + " again.",
         "The nodes do so each week by themselves; 'cairn status' tells when it was."
       },

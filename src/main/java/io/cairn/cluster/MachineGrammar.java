@@ -70,6 +70,7 @@ final class MachineGrammar {
               NETWORK,
               ADDRESS,
               LayerGrammar.yields(),
+              BackupGrammar.trial(),
               BackupGrammar.ofLayer()),
           new LayerPage(
               "Virtual machine",

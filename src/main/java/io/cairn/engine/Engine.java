@@ -193,7 +193,8 @@ public interface Engine {
    * Shell that starts the layer from a copy of its data, without a network, sees that it works, and
    * ends it; empty for what cannot be tried so.
    *
-   * @param copy shell for the folder that stands for the root of the copy
+   * @param copy shell for the folder that stands for the root of the copy; for the file that holds
+   *     it, where the data is a device
    */
   default Optional<String> trial(Layer layer, String copy, Context context) {
     return Optional.empty();

@@ -37,6 +37,11 @@ class BackupLabTest {
       lab: { system: debian/12, disks: { data: 1G, web: 1G } }
       """;
 
+  private static final String RESTIC =
+      """
+      env --chdir=/var/lib/cairn/backup restic --repo sftp:root@10.1.0.7:/srv/backup --password-file password \
+      -o 'sftp.command=ssh -i key -o UserKnownHostsFile=known_hosts root@10.1.0.7 -s sftp'""";
+
   @Test
   void whatWasWrittenComesBack() throws Exception {
     Program program = Program.of("bk.yaml", FILE);
@@ -183,22 +188,32 @@ class BackupLabTest {
   /** As a node leaves it whose clock had jumped. */
   private static void aBackupFromTheFutureHoldsUpNoOther(Program program) throws Exception {
     String script = "sh /usr/local/lib/cairn/backup.sh ";
-    program.on("db1", script + "forget web " + ids(program, "web").getFirst()).exits(0);
+    forgetsWhenTheLockIsFree(program, script + "forget web " + ids(program, "web").getFirst());
     program
         .on(
             "db1",
-            """
-            cd /var/lib/cairn/backup
-            restic --repo sftp:root@10.1.0.7:/srv/backup --password-file password \
-            -o 'sftp.command=ssh -i key -o UserKnownHostsFile=known_hosts root@10.1.0.7 -s sftp' \
-            backup --host bk --tag web --time '2099-01-01 00:00:00' /srv/web &&
-            systemctl start cairn-backup-web""")
+            RESTIC
+                + " backup --host bk --tag web --time '2099-01-01 00:00:00' /srv/web && systemctl start cairn-backup-web")
         .exits(0);
     List<String> ids = ids(program, "web");
     assertThat(ids).hasSize(2);
     assertThat(program.cairn("status", "--lab").text()).contains("BACKUP-05");
     program.on("db1", script + "forget web " + ids.getLast()).exits(0);
     assertThat(program.cairn("status", "--lab").text()).doesNotContain("BACKUP-05");
+  }
+
+  /** Another backup holds it until the script says that it waits. */
+  private static void forgetsWhenTheLockIsFree(Program program, String forget) {
+    program
+        .on(
+            "db1",
+            """
+            timeout 300 sh -c 'until grep -q -s waiting /root/said; do sleep 1; done; echo over' |
+              %s backup --host other --stdin &
+            until [ -n "$(%1$s list locks --no-lock --quiet)" ]; do sleep 1; done
+            %s > /root/said 2>&1 3>&1 && grep waiting /root/said"""
+                .formatted(RESTIC, forget))
+        .exits(0);
   }
 
   private static List<String> ids(Program program, String layer) {

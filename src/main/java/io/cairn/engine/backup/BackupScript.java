@@ -50,7 +50,7 @@ final class BackupScript {
       folder=${account#*:}
       account=${account%%:*}
 
-      at_place() {
+      at_once() {
         case $to in
           sftp:*) restic -o "sftp.command=ssh $login $account -s sftp" "$@" ;;
           s3:*)
@@ -64,6 +64,19 @@ final class BackupScript {
             restic "$@" ;;
         esac
       }
+      # Deleting needs the place for itself, and all layers begin in the same minute. restic waits for a lock only from 0.16 on.
+      at_place() (
+        waited=0
+        while true; do
+          status=0
+          { wrong=$(at_once "$@" 2>&1 >&9 9>&-) || status=$?; } 9>&1
+          case $status:$wrong in [!0]*'already locked'*) [ $waited -lt 12 ] || break ;; *) break ;; esac
+          [ $waited != 0 ] || progress 'waiting for another backup to let go of the place' >&2
+          waited=$((waited + 1)); sleep 10
+        done
+        [ -z "$wrong" ] || printf '%s\\n' "$wrong" >&2
+        exit $status
+      )
       # The same with the backups of one layer.
       of_layer() { command=$1; shift; at_place "$command" --host "$cluster" --tag "$tag" "$@"; }
       """;

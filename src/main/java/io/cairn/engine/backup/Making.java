@@ -75,7 +75,7 @@ final class Making {
       }
 
       # shellcheck disable=SC2086
-      forget_old() { of_layer forget --tag "_$layer" --group-by host,tags --keep-within 2d $keep --prune > "$out" 2>&1; }
+      forget_old() { at_once forget --host "$cluster" --tag "$tag" --tag "_$layer" --group-by host,tags --keep-within 2d $keep --prune > "$out" 2>&1; }
 
       thin_out() {
         # where this clock is the one that is wrong, the new backup would count as an old one

@@ -39,8 +39,9 @@ record Peculiarities(Context context, Backup backup) {
     if (item.hasFiles()) {
       variables.put("without", String.join("\n", without(layer)));
       variables.put("before", before(layer));
-      variables.put("trial", trial(layer));
+      variables.put("trial", trial(over(layer)));
     } else {
+      variables.put("trial", trial(List.of(layer)));
       context
           .engines()
           .of(layer)
@@ -88,8 +89,8 @@ record Peculiarities(Context context, Backup backup) {
         .collect(Collectors.joining("\n"));
   }
 
-  private String trial(Layer layer) {
-    return over(layer).stream()
+  private String trial(List<Layer> layers) {
+    return layers.stream()
         .filter(upper -> !isLeftOut(upper) && !backup.untried().contains(upper.name()))
         .flatMap(upper -> context.engines().of(upper).trial(upper, "\"$copy\"", context).stream())
         .collect(Collectors.joining("\n"));

@@ -35,10 +35,34 @@ final class Restoring {
       }
 
       verify_device() {
+        need=$(blockdev --getsize64 "$from")
+        aside=${RESTIC_CACHE_DIR%/*}/trial-$layer.img
+        rm -f -- "$aside"
+        if [ -n "$trial" ] && [ "$((need * 2))" -ge "$(room_at "${aside%/*}")" ]; then
+          progress "$layer is not started: twice $(mebibytes "$need") would have to be free in ${aside%/*}"
+          trial=
+        fi
+        trap 'rm -f -- "$aside"' EXIT
         progress "reading the last backup of $layer"
-        of_layer dump latest "/$layer.img" | wc -c > "$run/$layer.bytes"
-        [ "$(cat "$run/$layer.bytes")" = "$(blockdev --getsize64 "$from")" ] ||
-          { unproven "the last backup could not be read to its end, or is of another size than $from"; return 1; }
+        got=$(of_layer dump latest "/$layer.img" | take_image)
+        if [ "$got" = "$need" ]; then start_copy
+        else unproven "the last backup could not be read to its end, or is of another size than $from"; false; fi
+        result=$?
+        rm -f -- "$aside"
+        trap - EXIT
+        return $result
+      }
+
+      # Prints how long it is, and keeps it where it is to be started.
+      take_image() {
+        [ -n "$trial" ] || { wc -c; return; }
+        (umask 077; dd of="$aside" bs=1M iflag=fullblock conv=sparse status=none) && stat --format=%s -- "$aside"
+      }
+
+      start_copy() {
+        [ -n "$trial" ] || return 0
+        progress 'starting what is in it, without a network'
+        said=$(copy=$aside sh -eu -c "$trial" 2>&1) || { unproven "$(last_lines "$said")"; return 1; }
       }
 
       verify_files() {
@@ -53,10 +77,7 @@ final class Restoring {
         progress "restoring the last backup of $layer aside: $(mebibytes "$need")"
         result=0
         said=$(of_layer restore latest --target "$aside" --verify 2>&1) || { unproven "$(last_lines "$said")"; result=1; }
-        if [ $result = 0 ] && [ -n "$trial" ]; then
-          progress 'starting what is in it, without a network'
-          said=$(copy=$aside sh -eu -c "$trial" 2>&1) || { unproven "$(last_lines "$said")"; result=1; }
-        fi
+        [ $result != 0 ] || start_copy || result=1
         rm -r -f -- "$aside"
         trap - EXIT
         return $result

@@ -6,6 +6,7 @@ import io.cairn.engine.Finding;
 import io.cairn.engine.Guide;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.Needs;
+import io.cairn.engine.NodeFacts;
 import io.cairn.engine.Probe;
 import io.cairn.engine.Step;
 import io.cairn.engine.Still;
@@ -13,6 +14,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystemFormat;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -75,14 +77,19 @@ public final class MachineEngine implements Engine {
     return context.onEachNode(
         node ->
             context.facts(node).stream()
-                .flatMap(
-                    facts ->
-                        MachineProbes.only(context.cluster().bottomUpOn(node)).stream()
-                            .flatMap(
-                                layer ->
-                                    new MachinePlanner(layer, node, context, facts)
-                                        .steps().stream()))
+                .flatMap(facts -> plan(node, facts, context).stream())
                 .toList());
+  }
+
+  private static List<Step> plan(NodeName node, NodeFacts facts, Context context) {
+    List<Step> steps = new ArrayList<>();
+    if (MachineTrial.isOn(node, context.cluster())) {
+      MachineTrial.install(node, facts).ifPresent(steps::add);
+    }
+    for (Layer.Machine layer : MachineProbes.only(context.cluster().bottomUpOn(node))) {
+      steps.addAll(new MachinePlanner(layer, node, context, facts).steps());
+    }
+    return steps;
   }
 
   @Override
@@ -105,6 +112,11 @@ public final class MachineEngine implements Engine {
     return context.cluster().lowerLayers(layer).getFirst() instanceof Layer.FileSystem below
         ? Optional.of(FileDisk.path(machine(layer), below))
         : Optional.empty();
+  }
+
+  @Override
+  public Optional<String> trial(Layer layer, String copy, Context context) {
+    return MachineTrial.run(machine(layer), copy, files(layer, context));
   }
 
   @Override

@@ -35,6 +35,9 @@ final class MachineProbes {
       return probes;
     }
     probes.add(new Probe(DISKS, disks(layers, cluster, node)));
+    if (MachineTrial.isOn(node, cluster)) {
+      probes.add(MachineTrial.file().probe());
+    }
     for (Layer.Machine layer : layers) {
       Place place = new Place(layer);
       Hypervisor hypervisor = Hypervisor.of(layer, cluster);

@@ -1,0 +1,32 @@
+# A database behind an address, on two servers: PostgreSQL runs where its data is in use, and its clients
+# talk to 10.1.0.30 wherever that is.
+cluster: database
+
+nodes:
+  db1: { ssh: root@10.1.0.5, address: 10.0.254.1 }
+  db2: { ssh: root@10.1.0.6, address: 10.0.254.2 }
+  store: { ssh: root@10.1.0.7 }
+
+networks:
+  replication: { subnet: 10.0.254.0/30, interface: eth1 }
+  lan:         { subnet: 10.1.0.0/24, interface: eth0 }
+
+layers:
+  r0:   { type: drbd, over: /dev/disk/by-id/virtio-data, nodes: [db1, db2], prefer: db1 }
+  data: { type: ext4, over: r0, mount: /var/lib/postgresql }
+  ip:   { type: address, over: data, network: lan, address: 10.1.0.30/24 }
+  db:   { type: service, over: [data, ip], unit: postgresql.service, packages: [postgresql], ready: 5432 }
+  vg:   { type: vg, over: /dev/disk/by-id/virtio-vm, nodes: [db1] }
+  lv:   { type: lv, over: vg, size: 64M }
+  vm:   { type: kvm, over: lv, image: debian/13, memory: 128M }
+  lv2:  { type: lv, over: vg, size: 200M }
+  files: { type: ext4, over: lv2, mount: /srv/files }
+  vm2:  { type: kvm, over: files, image: debian/13, memory: 128M }
+
+backup: { to: "sftp:cairn@10.1.0.7:/srv/cairn" }
+failover: manual
+
+# How `cairn lab up` builds twins of the nodes; real nodes ignore it.
+lab:
+  memory: 1536M
+  disks: { data: 1G, vm: 512M }
