@@ -51,6 +51,11 @@ final class FenceChecks {
             .isPresent();
   }
 
+  private boolean liesOverReplica(String layer) {
+    return Stack.lower(draft, layer).stream()
+        .anyMatch(below -> Draft.type(draft.layer(below)).offers() == Offer.REPLICA);
+  }
+
   private void automatic(Value.Word automatic) {
     Set<String> members = new LinkedHashSet<>();
     draft
@@ -59,13 +64,18 @@ final class FenceChecks {
             (name, layer) -> {
               if (Draft.type(layer).offers() == Offer.REPLICA) {
                 List<String> nodes = stack.nodesOf(name).orElse(List.of());
-                members.addAll(nodes);
-                if (nodes.size() > 2) {
+                if (nodes.size() <= 2) {
+                  members.addAll(nodes);
+                } else if (layer.omits("address")) {
                   problems.add(
                       problems
                           .at(Code.NO_CLUSTER, layer.at())
-                          .saw("a third copy of '" + name + "'", "two copies")
-                          .because("Who takes over a third copy, a person decides."));
+                          .saw(
+                              "a third copy of '" + name + "' without 'address'",
+                              "two copies, or a pair and a third")
+                          .because("Only two nodes take over from each other by themselves."));
+                } else if (!liesOverReplica(name)) {
+                  members.addAll(nodes.subList(0, 2));
                 }
               }
             });

@@ -77,7 +77,10 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
   private Optional<String> withoutBoard() {
     return isAutomatic()
         ? Optional.empty()
-        : Optional.of("with 'failover: manual' somebody would have to go to " + node);
+        : Optional.of(
+            (cluster.failover() == Failover.MANUAL ? "with 'failover: manual'" : "for a third copy")
+                + " somebody would have to go to "
+                + node);
   }
 
   private String board() {
@@ -86,7 +89,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
 
   /** What has to come of it, in one sentence. */
   public String expected() {
-    String others = others().stream().map(NodeName::text).collect(Collectors.joining(" or "));
+    String others = successors().stream().map(NodeName::text).collect(Collectors.joining(" or "));
     if (isShared() || isUpToMajority()) {
       return ofBoth(others);
     }
@@ -132,7 +135,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
   private boolean isUpToMajority() {
     Stream<NodeName> deciding =
         cluster.layers().values().stream()
-            .filter(Layer.Drbd.class::isInstance)
+            .filter(layer -> layer instanceof Layer.Drbd resource && isAutomatic(resource))
             .flatMap(resource -> cluster.nodesOf(resource).stream());
     return failure == Failure.LINKS && isAutomatic() && deciding.distinct().count() > 2;
   }
@@ -189,7 +192,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
           List.of(step(node, "Kill what runs over the data on " + node, kill(services())));
       case BOARD -> {
         List<Step> steps = new ArrayList<>();
-        others()
+        successors()
             .forEach(
                 other ->
                     steps.add(
@@ -237,15 +240,27 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
 
   /** The nodes that have a copy of something that is in use there. */
   public List<NodeName> others() {
-    return resources.stream()
-        .flatMap(resource -> cluster.nodesOf(resource).stream())
+    return others(resources.stream());
+  }
+
+  /** Those that may go on in its place: a third copy does not by itself. */
+  private List<NodeName> successors() {
+    return isAutomatic() ? others(resources.stream().filter(this::isAutomatic)) : others();
+  }
+
+  private List<NodeName> others(Stream<Layer.Drbd> of) {
+    return of.flatMap(resource -> cluster.nodesOf(resource).stream())
         .distinct()
         .filter(other -> !other.equals(node))
         .toList();
   }
 
   private boolean isAutomatic() {
-    return cluster.failover() == Failover.AUTOMATIC;
+    return resources.stream().anyMatch(this::isAutomatic);
+  }
+
+  private boolean isAutomatic(Layer.Drbd resource) {
+    return cluster.failover(resource) == Failover.AUTOMATIC;
   }
 
   private List<String> copies() {

@@ -15,6 +15,7 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The declared graph: everything that a cluster file says, resolved.
@@ -119,6 +120,18 @@ public final class Cluster {
   /** Who decides that a dead node's layers go to another one. */
   public Failover failover() {
     return failover;
+  }
+
+  /** Who decides which end of the resource has it in use: between a pair and a third, a person. */
+  public Failover failover(Layer.Drbd resource) {
+    return resource.pair().isPresent() ? Failover.MANUAL : failover;
+  }
+
+  /** The resource by which the two nodes of that one have a third copy. */
+  public Optional<Layer.Drbd> thirdCopyOf(Layer.Drbd lower) {
+    return above(lower).stream()
+        .flatMap(layer -> layer instanceof Layer.Drbd upper ? Stream.of(upper) : Stream.empty())
+        .findFirst();
   }
 
   /** How twins of the nodes are built. */

@@ -33,7 +33,7 @@ public record Drills(Site site, Function<NodeName, Host> clients, Predicate<Cont
   /** A server with much memory takes some minutes to boot. */
   private static final Duration LIMIT = Duration.ofMinutes(15);
 
-  /** Pacemaker decides again a minute after a change at most. */
+  /** For the clients to be answered, and Pacemaker to decide. */
   private static final Duration SOON = Duration.ofMinutes(2);
 
   /** Between two surveys: without a pause they would slow down what they are to watch. */
@@ -42,12 +42,16 @@ public record Drills(Site site, Function<NodeName, Host> clients, Predicate<Cont
   /** What came of it; empty where nobody could write before, or it could not be made to fail. */
   public Optional<Drilled> run(Drill drill) {
     List<Writer> writers = new ArrayList<>();
+    // after a change just now it would wait for the nodes' lock, which the drill has
+    if (PacemakerOperations.isHeld(site.glance())) {
+      site.tell(
+          PacemakerOperations.members(site.cluster()).getFirst(), PacemakerOperations.GO_ON, "");
+    }
     try {
       for (Layer.FileSystem each : drill.fileSystems()) {
         site.tell(drill.node(), Writer.begin(each, site.cluster().nodesOf(each)), "");
         writers.add(new Writer(each, site.cluster().nodesOf(each).stream().map(clients).toList()));
       }
-      // who changed something just now lets go of Pacemaker a little later
       boolean isReady =
           await(
               System.nanoTime(),

@@ -83,6 +83,14 @@ record FailureWords(Layer layer, Guide guide, Cluster cluster) {
   }
 
   private String taken(Layer.Drbd base, String nodes) {
+    if (cluster.failover() != cluster.failover(base)) {
+      return "Of %s each takes over from the other by itself, with all that moves with %s. From both, `cairn failover %s %s` does."
+          .formatted(
+              joined(cluster.nodesOf(cluster.lowestOf(base))),
+              base.name(),
+              layer.name(),
+              cluster.nodesOf(base).getLast());
+    }
     return cluster.failover() == Failover.AUTOMATIC
         ? "When the node where it is active dies, whichever is left of %s cuts its power, and takes it over with all that moves with %s."
             .formatted(nodes, base.name())

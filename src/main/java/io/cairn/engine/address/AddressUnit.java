@@ -65,8 +65,7 @@ final class AddressUnit {
   }
 
   // Clients wait for this, and arping(8) counts in whole seconds. So its two questions, of which
-  // one
-  // may get lost, overlap; and nobody waits for the second that it idles after it has told the
+  // one may get lost, overlap; and nobody waits for the second that it idles after it has told the
   // neighbours (iputils 20221126, arping.c, event_loop)
   private static String start(Layer.Address layer, Cluster cluster) {
     String address = layer.address().address().toString();

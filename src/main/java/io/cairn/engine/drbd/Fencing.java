@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 record Fencing(Layer.Drbd resource, Cluster cluster) {
   /** The resource's own section of handlers, with that in it. */
   Optional<String> with(Optional<String> handlers) {
-    if (cluster.failover() == Failover.MANUAL) {
+    if (cluster.failover(resource) == Failover.MANUAL) {
       return handlers;
     }
     List<NodeName> nodes = cluster.nodesOf(resource);

@@ -121,7 +121,7 @@ final class ResourceSetup {
                 .with(
                     new ResyncSnapshots(view.declared(), context.cluster())
                         .handlers(readers(on.node()))),
-            context.cluster().failover()),
+            context.cluster().failover(view.declared())),
         on.facts().isNine() ? DrbdConfig.Grammar.V9 : DrbdConfig.Grammar.V8);
   }
 
@@ -218,7 +218,7 @@ final class ResourceSetup {
             .needs(secret(view.name(), node))
             .needs(PutIn.before(view.declared(), context))
             .provides(configured(view.name(), node));
-    if (context.cluster().failover() == Failover.AUTOMATIC) {
+    if (context.cluster().failover(view.declared()) == Failover.AUTOMATIC) {
       step.needs(FencePeer.isThere(node));
     }
     if (context.isNamedAnewBelow(view.declared(), node)) {

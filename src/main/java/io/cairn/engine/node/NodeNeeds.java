@@ -71,8 +71,11 @@ record NodeNeeds(List<Engine> engines) {
     if (cluster.backup().isPresent() && !cluster.bottomUpOn(node).isEmpty()) {
       packages.addAll(List.of("restic", "openssh-client"));
     }
-    if (cluster.failover() == Failover.AUTOMATIC
-        && cluster.bottomUpOn(node).stream().anyMatch(Layer.Drbd.class::isInstance)) {
+    if (cluster.bottomUpOn(node).stream()
+        .anyMatch(
+            layer ->
+                layer instanceof Layer.Drbd resource
+                    && cluster.failover(resource) == Failover.AUTOMATIC)) {
       packages.addAll(distribution.clusterPackages());
       if (cluster.nodes().values().stream()
           .flatMap(each -> each.fence().stream())

@@ -61,8 +61,7 @@ record Cib(Members members, TimeLimits limits) {
                 "start-failure-is-fatal",
                 "false",
                 // above it Pacemaker starts one thing after the other; and when a node has just
-                // died,
-                // all that waits for DRBD counts as load (proc_loadavg(5))
+                // died, all that waits for DRBD counts as load (proc_loadavg(5))
                 "load-threshold",
                 "1000%"));
   }

@@ -2,6 +2,8 @@ package io.cairn.engine.pacemaker;
 
 import io.cairn.engine.ManagedFile;
 import io.cairn.engine.NodeFacts;
+import io.cairn.graph.DrbdOptions;
+import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -10,12 +12,23 @@ import java.util.regex.Pattern;
 record CorosyncConfig(Members members) {
   static final String PATH = "/etc/corosync/corosync.conf";
 
-  /** Milliseconds without a sign of a node, after which the others take it for lost. */
-  private static final int TOKEN = 3000;
-
   private static final Pattern TIMES = Pattern.compile("(?m)^  (token|consensus): \\d+\n");
 
   private static final Pattern NAME = Pattern.compile("(?m)^    name: (\\S+)$");
+
+  /**
+   * Milliseconds without a sign of a node, after which the others take it for lost. On a line to
+   * another site as long as DRBD waits there: it is away for seconds now and then.
+   */
+  private int silence() {
+    return members.resources().stream().anyMatch(this::isFarApart) ? 10_000 : 3000;
+  }
+
+  private boolean isFarApart(Layer.Drbd resource) {
+    List<NodeName> nodes = members.cluster().nodesOf(resource);
+    return resource.options().link().between(nodes.getFirst(), nodes.getLast())
+        == DrbdOptions.Link.WAN;
+  }
 
   /**
    * Milliseconds in which those who are left agree on it. One of two has nobody to agree with: a
@@ -23,12 +36,12 @@ record CorosyncConfig(Members members) {
    * consensus; Red Hat Enterprise Linux 5, Cluster Administration, E.3).
    */
   private int consensus() {
-    return members.nodes().size() == 2 ? TOKEN / 5 : token() * 12 / 10;
+    return members.nodes().size() == 2 ? silence() / 5 : token() * 12 / 10;
   }
 
   /** Corosync adds 650 ms for each node beyond two (corosync.conf(5), token_coefficient). */
   private int token() {
-    return TOKEN + 650 * (members.nodes().size() - 2);
+    return silence() + 650 * (members.nodes().size() - 2);
   }
 
   /** Seconds after which everybody knows who is lost. */
@@ -82,7 +95,7 @@ record CorosyncConfig(Members members) {
 
             nodelist {
             """
-                .formatted(members.cluster().name(), TOKEN, consensus(), quorum()));
+                .formatted(members.cluster().name(), silence(), consensus(), quorum()));
     int number = 1;
     for (NodeName node : members.nodes()) {
       text.append("  node {\n    name: ").append(node).append('\n');

@@ -42,13 +42,12 @@ final class FenceAgent {
         echo "$first"
       }
 
-      # The other one has 5 s to shoot first, and up to 15 where boards are slow. Not if it has no power to shoot with.
+      # The other one shoots first, if it has power: it may be busy, begin seconds later, and its board take seconds more.
       give_way() {
         [ -n "$first" ] || return 0
         case $(goes_on) in '' | "$of") ;; *) return 0 ;; esac
-        sleep 5 > /dev/null 2>&1 &
         case $(eval "timeout 15 $command --action=status" 2> /dev/null) in 'Status: OFF') exit 0 ;; esac
-        wait
+        sleep 15
       }
 
       case $action in

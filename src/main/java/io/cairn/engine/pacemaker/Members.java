@@ -22,12 +22,18 @@ record Members(Cluster cluster) {
         : Optional.empty();
   }
 
-  /** In the order of the file. */
+  /** In the order of the file. One with a third copy goes where that of its pair goes. */
   List<Layer.Drbd> resources() {
     return cluster.layers().values().stream()
         .filter(Layer.Drbd.class::isInstance)
         .map(Layer.Drbd.class::cast)
+        .filter(resource -> cluster.failover(resource) == Failover.AUTOMATIC)
         .toList();
+  }
+
+  /** The resources that lie over those of a pair. */
+  List<Layer.Drbd> withThirdCopy() {
+    return resources().stream().flatMap(lower -> cluster.thirdCopyOf(lower).stream()).toList();
   }
 
   /** In the order of the file; the first has the number 1. */

@@ -13,6 +13,9 @@ import java.util.List;
 public final class PacemakerOperations {
   private PacemakerOperations() {}
 
+  /** Shell after which Pacemaker decides again, where it only looked on. */
+  public static final String GO_ON = "sh " + Scripts.HOLD + " go-on";
+
   /** The nodes that decide together; none where a person does. */
   public static List<NodeName> members(Cluster cluster) {
     return Members.of(cluster).map(Members::nodes).orElse(List.of());
@@ -67,7 +70,10 @@ public final class PacemakerOperations {
             .filter(seen -> seen.decides() && seen.isUp())
             .isPresent();
     return isAsked && members(context.cluster()).contains(on)
-        ? dead.stream().map(node -> confirm(node, on)).toList()
+        ? dead.stream()
+            .filter(members(context.cluster())::contains)
+            .map(node -> confirm(node, on))
+            .toList()
         : List.of();
   }
 
@@ -146,6 +152,7 @@ public final class PacemakerOperations {
                     .says("Have Pacemaker only look on", "what it decides about is changed by hand")
                     .mark(Mark.CHANGE)
                     .runs(Command.exec("sh", Scripts.HOLD, "hold"))
+                    .runs(PairAgent.forget(new Members(context.cluster())))
                     .build())
         .toList();
   }

@@ -3,6 +3,7 @@ package io.cairn.engine.pacemaker;
 import io.cairn.engine.FencePeer;
 import io.cairn.engine.ManagedFile;
 import io.cairn.engine.UnitParts;
+import java.util.ArrayList;
 import java.util.List;
 
 /** What Pacemaker and DRBD run on the nodes. */
@@ -18,12 +19,22 @@ final class Scripts {
 
   static List<ManagedFile> all(Members members) {
     String settled = Integer.toString(new CorosyncConfig(members).settled());
-    return List.of(
-        program(AGENT, STACK.replace("@DEAD@\n", UnitParts.dead("\"$1\"").indent(2))),
-        program(FenceAgent.PATH, FenceAgent.TEXT),
-        program(POWER_ON, GIVE_POWER),
-        script(FencePeer.SCRIPT, FENCE_PEER.replace("@SETTLED@", settled)),
-        script(HOLD, HOLDING));
+    List<ManagedFile> all =
+        new ArrayList<>(
+            List.of(
+                program(
+                    AGENT,
+                    STACK
+                        .replace("@DEAD@\n", UnitParts.dead("\"$1\"").indent(2))
+                        .replace("@PAIRS@\n", PairAgent.handOver(members))),
+                program(FenceAgent.PATH, FenceAgent.TEXT),
+                program(POWER_ON, GIVE_POWER),
+                script(FencePeer.SCRIPT, FENCE_PEER.replace("@SETTLED@", settled)),
+                script(HOLD, HOLDING)));
+    if (!members.withThirdCopy().isEmpty()) {
+      all.addFirst(script(PairAgent.PATH, PairAgent.TEXT));
+    }
+    return List.copyOf(all);
   }
 
   /** Who runs it looks at its first line. */
@@ -47,6 +58,7 @@ final class Scripts {
       """
       # An OCF resource agent (OCF Resource Agent API 1.1): a DRBD resource in use, with all that lies over it.
       export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+      @PAIRS@
       resource=${OCF_RESKEY_resource:-}
       target=cairn-$resource.target
       primary=cairn-primary-$resource.service
@@ -243,6 +255,7 @@ final class Scripts {
       done
       """;
 
+  // 45 s: the first of the two may have to give way for up to 30 s itself, see FenceAgent
   private static final String FENCE_PEER =
       """
       # sh fence-peer.sh RESOURCE NODE NODE [both]
@@ -267,7 +280,7 @@ final class Scripts {
       # Both write, and only one can go on. The first of the two is quicker, so that not both go.
       shoot() {
         drbdadm role "$resource" | grep -q '^Primary/' || return 1
-        [ "$(uname -n)" = "$first" ] || sleep 20
+        [ "$(uname -n)" = "$first" ] || sleep 45
         say warning "the copy on $peer is cut off while it is in use: its power is cut"
         stonith_admin --reboot "$peer" --timeout=120 > /dev/null 2>&1
       }

@@ -41,6 +41,15 @@ class DecisionsTest {
         .contains("  consensus: 4380");
   }
 
+  /** Or each gap in that line would cost a node its power. */
+  @Test
+  void nodesAtTwoSitesWaitAsLongAsDrbd() {
+    String text = text(new String[] {"a", "b"}, new String[] {"r0=a b"});
+    Cluster apart = parsed(text.replace("prefer: a", "link: wan, rate: 4M"));
+    assertThat(new CorosyncConfig(new Members(apart)).file().text().lines())
+        .contains("  token: 10000");
+  }
+
   /** Each layer as {@code name: nodes, the preferred one first}; over each lies a file system. */
   @ParameterizedTest
   @CsvSource({
@@ -54,6 +63,8 @@ class DecisionsTest {
     "three-nodes-in-a-ring, a b c, r0=a b|r1=b c|r2=c a",
     "three-nodes-with-one-in-the-middle, a b c, r0=a b|r1=b c",
     "three-nodes-and-one-neighbour-for-all, a b c, r0=a c|r1=b c",
+    "a-third-copy, a b c, r0=a b c",
+    "a-third-copy-on-a-node-that-decides, a b c, r0=a b c|r1=c b",
     "two-pairs, a b c d, r0=a b|r1=c d",
     "four-nodes-in-a-ring, a b c d, r0=a b|r1=b c|r2=c d|r3=d a"
   })
@@ -203,6 +214,10 @@ class DecisionsTest {
   }
 
   private static Cluster cluster(String[] nodes, String[] resources) {
+    return parsed(text(nodes, resources));
+  }
+
+  private static String text(String[] nodes, String[] resources) {
     StringBuilder text = new StringBuilder("cluster: test\nfailover: automatic\nnodes:\n");
     for (int i = 0; i < nodes.length; i++) {
       text.append(
@@ -221,12 +236,20 @@ class DecisionsTest {
       List<String> on = Arrays.asList(resource.replaceFirst(".*=", "").split(" "));
       text.append(
           """
-            %1$s: { type: drbd, over: /dev/disk/by-id/%1$s, nodes: [%2$s], prefer: %3$s }
+            %1$s: { type: drbd, over: /dev/disk/by-id/%1$s, nodes: [%2$s], prefer: %3$s%4$s }
             data-%1$s: { type: ext4, over: %1$s, mount: /srv/%1$s }
           """
-              .formatted(name, String.join(", ", new TreeSet<>(on)), on.getFirst()));
+              .formatted(
+                  name,
+                  String.join(", ", new TreeSet<>(on)),
+                  on.getFirst(),
+                  on.size() > 2 ? ", address: 10.0.254.30" : ""));
     }
-    return switch (ClusterFile.parse("test.yaml", text.toString())) {
+    return text.toString();
+  }
+
+  private static Cluster parsed(String text) {
+    return switch (ClusterFile.parse("test.yaml", text)) {
       case ParseResult.Parsed(var file) -> file.cluster();
       case ParseResult.Rejected(var problems) ->
           throw new IllegalArgumentException(problems.toString());

@@ -39,15 +39,13 @@ class FenceAgentTest {
       throws Exception {
     program("crm_resource", "case $4 in r0) echo %s ;; r1) echo %s ;; esac".formatted(r0, r1));
     assertThat(cut(givesWay, OF_TWO, WORKS)).isEqualTo(new Ended(0, List.of("off")));
-    assertThat(cut(goesOn, OF_TWO, WORKS).calls())
-        .containsExactlyInAnyOrder("status", "sleep 5", "off")
-        .endsWith("off");
+    assertThat(cut(goesOn, OF_TWO, WORKS).calls()).containsExactly("status", "sleep 15", "off");
   }
 
   @Test
   void whoDoesNotKnowWhatWasWhereGivesWay() throws Exception {
     program("crm_resource", "exit 102");
-    assertThat(cut("b", OF_TWO, WORKS).calls()).contains("sleep 5").endsWith("off");
+    assertThat(cut("b", OF_TWO, WORKS).calls()).contains("sleep 15").endsWith("off");
   }
 
   @Test
@@ -60,7 +58,7 @@ class FenceAgentTest {
     program("crm_resource", "echo a");
     Ended ended = cut("a", OF_TWO, "echo 'Status: OFF'; exit 2");
     assertThat(ended.exit()).isZero();
-    assertThat(ended.calls()).contains("status").doesNotContain("off");
+    assertThat(ended.calls()).containsExactly("status");
   }
 
   /** Agents end with 2 for a wrong option as well as for a node without power. */
@@ -79,7 +77,7 @@ class FenceAgentTest {
         Files.writeString(
             folder.resolve("input"), "action=off\ncommand=board\nof=" + node + "\n" + more);
     ProcessBuilder agent =
-        new ProcessBuilder("sh", "-c", "trap wait EXIT\n" + FenceAgent.TEXT)
+        new ProcessBuilder("sh", "-c", FenceAgent.TEXT)
             .directory(folder.toFile())
             .redirectInput(input.toFile());
     agent.environment().put("PATH", folder + ":/usr/bin:/bin");
