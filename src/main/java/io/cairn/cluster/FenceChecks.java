@@ -73,7 +73,9 @@ final class FenceChecks {
                           .saw(
                               "a third copy of '" + name + "' without 'address'",
                               "two copies, or a pair and a third")
-                          .because("Only two nodes take over from each other by themselves."));
+                          .because("Only two nodes take over from each other by themselves.")
+                          .correct(
+                              "address: a free one of the replication network, which moves between the first two"));
                 } else if (!liesOverReplica(name)) {
                   members.addAll(nodes.subList(0, 2));
                 }

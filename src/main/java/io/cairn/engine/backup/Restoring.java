@@ -35,6 +35,8 @@ final class Restoring {
       }
 
       verify_device() {
+        # one machine at a time, or each would count on the same free room and memory
+        [ -z "$trial" ] || { exec 8> "$run/_trial.lock"; flock 8; }
         need=$(blockdev --getsize64 "$from")
         aside=${RESTIC_CACHE_DIR%/*}/trial-$layer.img
         rm -f -- "$aside"

@@ -87,7 +87,7 @@ final class MachineTrial {
           echo "$name does not start from its backup" >&2
           exit 1
         }
-        [ $waited -lt 150 ] || { echo "$name, started from its backup, has not written to its disk in five minutes" >&2; exit 1; }
+        [ $waited -lt 150 ] || { echo "$name, started from its backup, has not written to its disk in five minutes; if it waits for a person, write try-backup: false" >&2; exit 1; }
         echo 'info blockstats' >&5
         waited=$((waited + 1)); sleep 2
       done

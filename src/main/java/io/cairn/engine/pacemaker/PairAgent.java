@@ -72,8 +72,10 @@ final class PairAgent {
         done
         return 0
       }
+      # Of all, without asking who knows: no answer to that would pass for nobody.
       forget() {
-        for node in $(knowing); do attrd_updater --node "$node" --name "$ours" --delete || return 1; done
+        nodes=$(crm_node --partition) && [ -n "$nodes" ] || return 1
+        for node in $nodes; do attrd_updater --node "$node" --name "$ours" --delete || return 1; done
       }
 
       # DRBD refuses while the third node is seen to have it, and for a moment while the two meet.

@@ -46,7 +46,7 @@ class PairAgentTest {
         case $* in
           --query*) for node in $(ls knowing); do echo "name=\\"$4\\" host=\\"$node\\" value=\\"yes\\""; done ;;
           *--update*) : > "knowing/$2" ;;
-          *--delete) rm "knowing/$2" ;;
+          *--delete) rm -f "knowing/$2" ;;
         esac""");
   }
 
@@ -70,6 +70,15 @@ class PairAgentTest {
     run("forget", 0, IN_USE);
     run("monitor", 0, IN_USE);
     assertThat(run("start", 0, ALONE)).doesNotContain(PROMOTES);
+  }
+
+  /** Or Cairn would go on, and give the third what the pair still takes for its own. */
+  @ParameterizedTest
+  @ValueSource(strings = {"attrd_updater", "crm_node"})
+  void forgettingFailsWherePacemakerDoesNotAnswer(String tool) throws Exception {
+    look(IN_USE);
+    program(tool, "exit 102");
+    assertThat(exit("forget", 0)).isNotZero();
   }
 
   @ParameterizedTest
@@ -104,14 +113,18 @@ class PairAgentTest {
   private List<String> run(String action, int interval, String state) throws Exception {
     Path calls = Files.writeString(folder.resolve("calls"), "");
     Files.writeString(folder.resolve("drbd"), " 1: " + state + " A r-----\n");
+    assertThat(exit(action, interval)).isZero();
+    return Files.readAllLines(calls);
+  }
+
+  private int exit(String action, int interval) throws Exception {
     ProcessBuilder agent = new ProcessBuilder("sh", "./pair", action).directory(folder.toFile());
     agent.environment().put("PATH", folder + ":/usr/bin:/bin");
     agent.environment().put("OCF_RESKEY_resource", "lower");
     agent.environment().put("upper", "r0");
     agent.environment().put("stack", "true");
     agent.environment().put("OCF_RESKEY_CRM_meta_interval", Integer.toString(interval));
-    assertThat(agent.start().waitFor()).isZero();
-    return Files.readAllLines(calls);
+    return agent.start().waitFor();
   }
 
   private void program(String name, String text) throws IOException {
