@@ -42,11 +42,6 @@ public record Drills(Site site, Function<NodeName, Host> clients, Predicate<Cont
   /** What came of it; empty where nobody could write before, or it could not be made to fail. */
   public Optional<Drilled> run(Drill drill) {
     List<Writer> writers = new ArrayList<>();
-    // after a change just now it would wait for the nodes' lock, which the drill has
-    if (PacemakerOperations.isHeld(site.glance())) {
-      site.tell(
-          PacemakerOperations.members(site.cluster()).getFirst(), PacemakerOperations.GO_ON, "");
-    }
     try {
       for (Layer.FileSystem each : drill.fileSystems()) {
         site.tell(drill.node(), Writer.begin(each, site.cluster().nodesOf(each)), "");

@@ -1,5 +1,6 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.engine.Guard;
 import io.cairn.engine.ManagedFile;
 import io.cairn.engine.NodeFacts;
 import io.cairn.graph.DrbdOptions;
@@ -7,6 +8,7 @@ import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** What Corosync reads (corosync.conf(5), votequorum(5)), the same on all nodes. */
 record CorosyncConfig(Members members) {
@@ -47,6 +49,37 @@ record CorosyncConfig(Members members) {
   /** Seconds after which everybody knows who is lost. */
   int settled() {
     return Math.ceilDiv(token() + consensus(), 1000);
+  }
+
+  /**
+   * A token that is not back within 1/4.2 of its time is sent again (corosync.conf(5),
+   * token_retransmit), and two nodes agree within a fifth. The quickest answer counts, so that a
+   * busy moment refuses nothing; nor does a link that lets no ping through.
+   */
+  Guard fitsTheLinks(NodeName node) {
+    int most = silence() / 5;
+    String others =
+        members.nodes().stream()
+            .filter(other -> !other.equals(node))
+            .flatMap(other -> members.addresses(other).stream().limit(members.links()))
+            .map(Object::toString)
+            .collect(Collectors.joining(" "));
+    return Guard.that(
+        "the other nodes answer within " + most + " ms",
+        """
+        for other in %s; do
+          took=$(ping -q -c 3 -i 0.2 -w 10 "$other" 2> /dev/null | sed -n 's/^rtt .* = \\([0-9]*\\).*/\\1/p')
+          [ "${took:-0}" -le %d ] || {
+            echo "$other takes $took ms: the nodes would take each other for dead. %s"
+            exit 1
+          }
+        done"""
+            .formatted(
+                others,
+                most,
+                members.resources().stream().anyMatch(this::isFarApart)
+                    ? "Write 'failover: manual'."
+                    : "Write 'link: wan' in the drbd layer."));
   }
 
   /** Whether a node's file says something else about times alone: those it takes over at work. */

@@ -13,9 +13,6 @@ import java.util.List;
 public final class PacemakerOperations {
   private PacemakerOperations() {}
 
-  /** Shell after which Pacemaker decides again, where it only looked on. */
-  public static final String GO_ON = "sh " + Scripts.HOLD + " go-on";
-
   /** The nodes that decide together; none where a person does. */
   public static List<NodeName> members(Cluster cluster) {
     return Members.of(cluster).map(Members::nodes).orElse(List.of());

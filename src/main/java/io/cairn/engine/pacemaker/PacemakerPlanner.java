@@ -157,6 +157,10 @@ record PacemakerPlanner(Context context, Members members) {
                 Condition.node("hosts", node),
                 FencePeer.isThere(node))
             .provides(Condition.member(node));
+    if (isOther) {
+      step.guard(corosync.fitsTheLinks(node));
+      members.nodes().forEach(each -> step.needs(Condition.node("network", each)));
+    }
     if (isNew && seen.decides()) {
       // ended, it would take all out of use; it does not while it only looks on
       step.mark(Mark.CHANGE).effect(Effect.DISRUPTIVE);

@@ -315,10 +315,10 @@ final class Scripts {
       exit 1
       """;
 
-  private static final String HOLDING =
+  static final String HOLDING =
       """
       # sh pacemaker.sh hold|follow|go-on
-      # Run by Cairn: while it changes something, Pacemaker only looks on. That ends by itself when Cairn does.
+      # Run by Cairn: while it changes something, Pacemaker only looks on. That ends by itself when that command does.
       set -eu
       export LC_ALL=C
       lock=/run/lock/cairn.lock
@@ -334,6 +334,13 @@ final class Scripts {
         done
       }
 
+      # Whether the command that asked for the hold still runs. By its name: one that logs in anew has another "since".
+      is_wanted() {
+        ! flock --wait "$1" "$lock" true || return 1
+        now=$(sed 's/, since [^,]*$//' "$lock.holder")
+        [ -z "$now" ] || [ "$now" = "$(sed 's/, since [^,]*$//' "$lock.held" 2> /dev/null)" ]
+      }
+
       # What is where has changed behind its back.
       look_again() {
         # another node may have seen to it
@@ -347,6 +354,7 @@ final class Scripts {
       case $1 in
         hold)
           systemctl --quiet is-active pacemaker.service || exit 0
+          flock "$lock.held" cp "$lock.holder" "$lock.held"
           # first who lets it go on, for Cairn may be killed at any moment; one of an earlier command may just be ending
           systemd-run --quiet --collect --unit="cairn-pacemaker-goes-on-$$" --property=Restart=on-failure \\
             --property=RestartSec=10 sh "$0" follow
@@ -356,14 +364,14 @@ final class Scripts {
         follow)
           # nothing is locked while Pacemaker looks at it all again, so that the next command of Cairn can begin
           while true; do
-            flock "$lock" true
+            while is_wanted 3; do :; done
             last=$(cat "$lock.holder" 2> /dev/null || true)
             look_again
-            ! flock --nonblock "$lock" sh "$0" let-go "$last" || break
+            ! flock "$lock.held" sh "$0" let-go "$last" || break
           done ;;
         let-go)
           # what was changed meanwhile has not been looked at
-          [ "$(cat "$lock.holder" 2> /dev/null || true)" = "$2" ] || exit 1
+          [ "$(cat "$lock.holder" 2> /dev/null || true)" = "$2" ] && ! is_wanted 0 || exit 1
           ! held --query 2> /dev/null || held --delete ;;
         go-on)
           look_again

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.Golden;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
+import io.cairn.engine.Guard;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
@@ -48,6 +49,23 @@ class DecisionsTest {
     Cluster apart = parsed(text.replace("prefer: a", "link: wan, rate: 4M"));
     assertThat(new CorosyncConfig(new Members(apart)).file().text().lines())
         .contains("  token: 10000");
+  }
+
+  /** The last line of ping(8) of iputils, which prints none where nobody answers. */
+  @ParameterizedTest
+  @CsvSource({
+    "rtt min/avg/max/mdev = 0.412/900.120/2700.007/2.5 ms, prefer: a, 0",
+    "'rtt min/avg/max/mdev = 801.412/802.120/803.007/0.5 ms, pipe 3', prefer: a, 1",
+    "'rtt min/avg/max/mdev = 801.412/802.120/803.007/0.5 ms, pipe 3', 'link: wan, rate: 4M', 0",
+    "'', prefer: a, 0"
+  })
+  void aLinkThatIsTooSlowForTheTokenIsRefused(String said, String option, int exit)
+      throws Exception {
+    String text = text(new String[] {"a", "b"}, new String[] {"r0=a b"});
+    Members members = new Members(parsed(text.replace("prefer: a", option)));
+    Guard guard = new CorosyncConfig(members).fitsTheLinks(members.nodes().getFirst());
+    String script = "ping() { echo '%s'; }\n%s".formatted(said, guard.test().shown());
+    assertThat(new ProcessBuilder("sh", "-euc", script).start().waitFor()).isEqualTo(exit);
   }
 
   /** Each layer as {@code name: nodes, the preferred one first}; over each lies a file system. */

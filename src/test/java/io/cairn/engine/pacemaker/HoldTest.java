@@ -1,0 +1,71 @@
+package io.cairn.engine.pacemaker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cairn.host.Claim;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The script itself, with real locks and an imitated Pacemaker. */
+@Timeout(60)
+class HoldTest {
+  private static final String MOVE = "claim 'cairn move by ann' 1; sh script hold\n";
+
+  private final Path folder;
+
+  HoldTest(@TempDir Path folder) throws IOException {
+    this.folder = folder;
+    Files.writeString(folder.resolve("script"), Scripts.HOLDING.replace(Claim.LOCK, "lock"));
+    program("systemctl", "");
+    program("systemd-run", "");
+    program("crm_resource", "");
+    program(
+        "crm_attribute",
+        "for last; do case $last in --query) [ -e held ] ;; --update) : > held ;; --delete) rm held ;; esac || exit; done");
+  }
+
+  @Test
+  void endsWithTheCommand() throws Exception {
+    assertThat(isHeldAfter(MOVE + "exec 9>&-; sh script follow")).isFalse();
+  }
+
+  @Test
+  void endsWhileTheNextCommandRuns() throws Exception {
+    assertThat(isHeldAfter(MOVE + "claim 'cairn backup run by ann' 2; sh script follow 9>&-"))
+        .isFalse();
+  }
+
+  @Test
+  void staysWhenTheCommandLogsInAnew() throws Exception {
+    assertThat(isHeldAfter(MOVE + "claim 'cairn move by ann' 2; let_go")).isTrue();
+  }
+
+  @Test
+  void staysWhenTheNextCommandHoldsAsWell() throws Exception {
+    assertThat(isHeldAfter(MOVE + "claim 'cairn grow by ann' 2; sh script hold; let_go")).isTrue();
+  }
+
+  private boolean isHeldAfter(String story) throws Exception {
+    String tools =
+        """
+        claim() { exec 9>> lock; flock 9; echo "$1, since $2" > lock.holder; }
+        let_go() { ! sh script let-go "$(cat lock.holder)" 9>&-; }
+        """;
+    ProcessBuilder shell =
+        new ProcessBuilder("sh", "-ec", tools + story).directory(folder.toFile());
+    shell.environment().put("PATH", folder + ":/usr/bin:/bin");
+    assertThat(shell.start().waitFor()).isZero();
+    return Files.exists(folder.resolve("held"));
+  }
+
+  private void program(String name, String text) throws IOException {
+    Files.setPosixFilePermissions(
+        Files.writeString(folder.resolve(name), "#!/bin/sh\n" + text + "\n"),
+        PosixFilePermissions.fromString("rwx------"));
+  }
+}
