@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The script itself, with real locks and an imitated Pacemaker. */
 @Timeout(60)
 class HoldTest {
-  private static final String MOVE = "claim 'cairn move by ann' 1; sh script hold\n";
+  private static final String MOVE = claim("cairn move by ann") + "sh script hold\n";
 
   private final Path folder;
 
@@ -23,6 +23,8 @@ class HoldTest {
     Files.writeString(folder.resolve("script"), Scripts.HOLDING.replace(Claim.LOCK, "lock"));
     program("systemctl", "");
     program("systemd-run", "");
+    // each claim is of another second
+    program("date", "exec /bin/date --date=@$$ \"$@\"");
     program("crm_resource", "");
     program(
         "crm_attribute",
@@ -36,26 +38,28 @@ class HoldTest {
 
   @Test
   void endsWhileTheNextCommandRuns() throws Exception {
-    assertThat(isHeldAfter(MOVE + "claim 'cairn backup run by ann' 2; sh script follow 9>&-"))
+    assertThat(isHeldAfter(MOVE + claim("cairn backup run by ann") + "sh script follow 9>&-"))
         .isFalse();
   }
 
   @Test
   void staysWhenTheCommandLogsInAnew() throws Exception {
-    assertThat(isHeldAfter(MOVE + "claim 'cairn move by ann' 2; let_go")).isTrue();
+    assertThat(isHeldAfter(MOVE + claim("cairn move by ann") + "let_go")).isTrue();
   }
 
   @Test
   void staysWhenTheNextCommandHoldsAsWell() throws Exception {
-    assertThat(isHeldAfter(MOVE + "claim 'cairn grow by ann' 2; sh script hold; let_go")).isTrue();
+    assertThat(isHeldAfter(MOVE + claim("cairn grow by ann") + "sh script hold; let_go")).isTrue();
+  }
+
+  /** With the line by which a real one says who it is; the rest of that needs root. */
+  private static String claim(String holder) {
+    String says = new Claim.Changing(holder).script().lines().toList().getLast();
+    return "exec 9>> lock; flock 9; " + says.replace(Claim.LOCK, "lock") + "\n";
   }
 
   private boolean isHeldAfter(String story) throws Exception {
-    String tools =
-        """
-        claim() { exec 9>> lock; flock 9; echo "$1, since $2" > lock.holder; }
-        let_go() { ! sh script let-go "$(cat lock.holder)" 9>&-; }
-        """;
+    String tools = "let_go() { ! sh script let-go \"$(cat lock.holder)\" 9>&-; }\n";
     ProcessBuilder shell =
         new ProcessBuilder("sh", "-ec", tools + story).directory(folder.toFile());
     shell.environment().put("PATH", folder + ":/usr/bin:/bin");
