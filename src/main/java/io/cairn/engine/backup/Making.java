@@ -80,10 +80,14 @@ final class Making {
       thin_out() {
         # where this clock is the one that is wrong, the new backup would count as an old one
         [ -z "$ahead" ] || { progress 'a backup is from the future: old ones are kept until that is mended'; return; }
-        forget_old || { grep -q 'already locked' "$out" && at_place unlock > /dev/null 2>&1 && forget_old; } ||
-          # restic's last line advises to take the lock away
-          if grep -q 'already locked' "$out"; then progress 'a lock of another backup is there: old ones are kept until the next time'
-          else progress "old ones are kept until the next time: $(tail -n 1 "$out")"; fi
+        # it needs the place for itself, and reads the list of all files where it deletes: once a day is enough
+        thinned="$(date +%F) $to $keep"
+        [ "$(cat "$home/$layer.thinned" 2> /dev/null)" != "$thinned" ] || return 0
+        if forget_old || { grep -q 'already locked' "$out" && at_place unlock > /dev/null 2>&1 && forget_old; }; then
+          printf '%s\\n' "$thinned" > "$home/$layer.thinned"
+        # restic's last line advises to take the lock away
+        elif grep -q 'already locked' "$out"; then progress 'a lock of another backup is there: old ones are kept until the next time'
+        else progress "old ones are kept until the next time: $(tail -n 1 "$out")"; fi
       }
 
       # The volume that a snapshot can be taken of: that of the device, or the one below DRBD. As GROUP/VOLUME/POOL.

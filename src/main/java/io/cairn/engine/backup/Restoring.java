@@ -20,16 +20,18 @@ final class Restoring {
         echo "$*" >&2
       }
 
-      # Each week, and after one that did not work.
+      # Each week, and after one that did not work. What was only read is not read anew each night.
       verify_again() {
         proven=$(cat "$home/$layer.proven" 2> /dev/null) || :
         age=$(($(date +%s) - ${proven:-0}))
-        [ ! -e "$home/$layer.unproven" ] && [ $age -ge 0 ] && [ $age -lt 561600 ] || verify || :
+        ! grep -q -s -v '^no room to start' "$home/$layer.unproven" && [ $age -ge 0 ] && [ $age -lt 561600 ] || verify || :
       }
 
       verify() {
+        unstarted=''
         if [ -d "$from" ]; then verify_files; else verify_device; fi || return 1
         date +%s > "$home/$layer.proven"
+        [ -z "$unstarted" ] || { unproven "$unstarted"; progress "$unstarted"; return 0; }
         rm -f "$home/$layer.unproven"
         progress 'the last backup can be restored'
       }
@@ -41,7 +43,7 @@ final class Restoring {
         aside=${RESTIC_CACHE_DIR%/*}/trial-$layer.img
         rm -f -- "$aside"
         if [ -n "$trial" ] && [ "$((need * 2))" -ge "$(room_at "${aside%/*}")" ]; then
-          progress "$layer is not started: twice $(mebibytes "$need") would have to be free in ${aside%/*}"
+          unstarted="no room to start $layer, so its backup was only read: twice $(mebibytes "$need") would have to be free in ${aside%/*}"
           trial=
         fi
         trap 'rm -f -- "$aside"' EXIT
