@@ -64,6 +64,16 @@ final class BackupGrammar {
         "false");
   }
 
+  /** The same key for a file system. */
+  static Key trialOfFiles() {
+    return Key.optional(
+        "try-backup",
+        new Shape.Flag(),
+        "true",
+        "With `false` its backup is not restored aside each week, as where there is no room for that.",
+        "false");
+  }
+
   /**
    * The key that has something run before a backup of the layer.
    *

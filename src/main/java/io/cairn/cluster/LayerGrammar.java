@@ -142,6 +142,7 @@ final class LayerGrammar {
         mount(),
         options(),
         BackupGrammar.before("its snapshot is taken, on the node"),
+        BackupGrammar.trialOfFiles(),
         BackupGrammar.ofLayer());
   }
 

@@ -10,7 +10,8 @@ import java.util.Set;
  * @param at the time of day on the nodes, as in {@code 02:00}
  * @param days for how many days the last backup of each is kept; likewise weeks and months
  * @param without layers of which the file says that they are left out
- * @param untried layers that are not started with what was restored
+ * @param untried layers that are not started with what was restored, and file systems that are not
+ *     restored each week
  * @param before what runs before a backup of these layers
  */
 public record Backup(

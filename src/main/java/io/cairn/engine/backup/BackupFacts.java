@@ -105,6 +105,16 @@ record BackupFacts(
     return text("unproven:" + layer);
   }
 
+  /** Whether that was for want of room alone, in the words of {@link Restoring}. */
+  boolean lacksRoom(LayerName layer) {
+    return unproven(layer).filter(why -> why.startsWith("no room")).isPresent();
+  }
+
+  /** Whether it is a machine whose backup was read, but not started. */
+  boolean isOnlyRead(LayerName layer) {
+    return unproven(layer).filter(why -> why.startsWith("no room to start")).isPresent();
+  }
+
   /** The time of a backup of it that is from the future. */
   Optional<Instant> ahead(LayerName layer) {
     return instant(words.getOrDefault("ahead:" + layer, "")).filter(this::isAhead);

@@ -86,10 +86,18 @@ record BackupRules(Context context, Backup backup) {
   }
 
   private String inWords(Item item, NodeName node) {
+    String how =
+        context
+                .facts(node)
+                .map(BackupFacts::of)
+                .filter(seen -> seen.isOnlyRead(item.name()))
+                .isPresent()
+            ? " (only read "
+            : " (restored ";
     return item.name()
         + " "
         + last(item, node).map(Instant::toString).orElse("never")
-        + latest(item, node, BackupFacts::proven).map(at -> " (restored " + at + ")").orElse("");
+        + latest(item, node, BackupFacts::proven).map(at -> how + at + ")").orElse("");
   }
 
   private Optional<Instant> last(Item item, NodeName node) {
@@ -115,23 +123,34 @@ record BackupRules(Context context, Backup backup) {
     return last.or(seen::since).filter(at -> seen.isOlder(at, OLD)).map(_ -> old(item, node, last));
   }
 
+  /** A lack of room is a note, until nothing was restored for too long. */
   private Optional<Finding> proved(Item item, NodeName node, BackupFacts seen) {
-    return seen.unproven(item.name())
-        .or(
-            () ->
-                latest(item, node, BackupFacts::proven)
-                    .filter(at -> seen.isOlder(at, UNTRIED))
-                    .map(at -> "none was restored since " + at))
-        .map(
-            why ->
-                (why.startsWith("no room")
-                        ? Finding.note("BACKUP-04", "Backup not tried out")
-                        : Finding.warning("BACKUP-04", "Backup not tried out"))
-                    .at(node + ": " + item.name())
-                    .saw(why, "a backup that was restored, and works")
-                    .because(
-                        "Nobody knows whether the data would come back.",
-                        "To try again: cairn backup verify " + item.name()));
+    Optional<String> why = seen.unproven(item.name());
+    if (why.isPresent() && !seen.lacksRoom(item.name())) {
+      return Optional.of(untried(item, node, why.get(), true));
+    }
+    if (!item.isTriedWeekly(backup)) {
+      return Optional.empty();
+    }
+    return latest(item, node, BackupFacts::proven)
+        .or(() -> why.flatMap(_ -> seen.since()))
+        .filter(at -> seen.isOlder(at, UNTRIED))
+        .map(at -> "none was restored since " + at + why.map("; "::concat).orElse(""))
+        .map(late -> untried(item, node, late, true))
+        .or(() -> why.map(noRoom -> untried(item, node, noRoom, false)));
+  }
+
+  private static Finding untried(Item item, NodeName node, String why, boolean isProblem) {
+    return (isProblem
+            ? Finding.warning("BACKUP-04", "Backup not tried out")
+            : Finding.note("BACKUP-04", "Backup not tried out"))
+        .at(node + ": " + item.name())
+        .saw(why, "a backup that was restored, and works")
+        .because(
+            "Nobody knows whether the data would come back.",
+            "To try again: cairn backup verify "
+                + item.name()
+                + "\nWhere there will be no room, and you try it out elsewhere: 'try-backup: false'");
   }
 
   /** What the file alone shows: a database that is read while it writes cannot be restored. */

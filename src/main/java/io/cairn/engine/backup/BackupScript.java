@@ -85,7 +85,7 @@ final class BackupScript {
       """
 
       layer=${2-} tag=${2-} run=/run/cairn/backup
-      without='' before='' trial=''
+      without='' before='' trial='' untried=''
       # shellcheck disable=SC2016
       hold='[ ! -d "$1" ] || fsfreeze --freeze "$1"' go_on='[ ! -d "$1" ] || fsfreeze --unfreeze "$1"'
       about "$layer"
@@ -101,7 +101,7 @@ final class BackupScript {
           fi
           [ -b "$from" ] || mountpoint --quiet -- "$from" || fail "nothing is mounted at $from"
           case $verb in
-            due) back_up; verify_again ;;
+            due) back_up; [ -n "$untried" ] || verify_again ;;
             run) back_up ;;
             verify) verify ;;
           esac ;;

@@ -61,6 +61,11 @@ record Item(Layer layer) {
     return layer instanceof Layer.FileSystem;
   }
 
+  /** A disk always is: reading it needs no room. */
+  boolean isTriedWeekly(Backup backup) {
+    return !hasFiles() || !backup.untried().contains(name());
+  }
+
   /** What is read on that node: the mount point, or the device. */
   String source(NodeName node, Context context) {
     return switch (layer) {

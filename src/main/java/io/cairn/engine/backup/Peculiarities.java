@@ -40,6 +40,7 @@ record Peculiarities(Context context, Backup backup) {
       variables.put("without", String.join("\n", without(layer)));
       variables.put("before", before(layer));
       variables.put("trial", trial(over(layer)));
+      variables.put("untried", item.isTriedWeekly(backup) ? "" : "yes");
     } else {
       variables.put("trial", trial(List.of(layer)));
       context

@@ -1,0 +1,72 @@
+package io.cairn.engine.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.NodeState;
+import io.cairn.engine.Stack;
+import io.cairn.engine.filesystem.FileSystemEngine;
+import java.time.Duration;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What is said of the weekly trial, on the hundredth day of the node's clock. */
+class BackupRulesTest {
+  @ParameterizedTest
+  @CsvSource({
+    // weekly, first day of backups, day of the last restore, why none since, findings
+    "true, 1, 95, '', ''",
+    "true, 1, 80, '', WARNING",
+    "true, 1, 95, it does not start, WARNING",
+    "true, 1, 95, no room to restore, NOTE",
+    "true, 1, 80, no room to restore, WARNING",
+    "true, 95, 0, no room to restore, NOTE",
+    "true, 80, 0, no room to restore, WARNING",
+    "false, 1, 80, '', ''",
+    "false, 1, 80, no room to restore, ''",
+    "false, 1, 80, it does not start, WARNING"
+  })
+  void tooOldIsAProblemWhateverTheCause(
+      boolean weekly, int since, int restored, String why, String expected) {
+    assertThat(
+            state(weekly, since, restored, why).findings().stream()
+                .map(finding -> finding.severity().name())
+                .collect(Collectors.joining(" ")))
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void whatWasOnlyReadIsNotCalledRestored() {
+    assertThat(state(true, 1, 95, "no room to start").detail()).contains("(only read 1970-04-06");
+    assertThat(state(true, 1, 95, "no room to restore").detail()).contains("(restored 1970-04-06");
+  }
+
+  private static NodeState state(boolean weekly, int since, int restored, String why) {
+    String file =
+        """
+        cluster: c
+        nodes: { n1: { ssh: root@10.1.0.5 } }
+        layers:
+          data: { type: ext4, over: /dev/vdb, nodes: [n1], mount: /srv/data, try-backup: %s }
+        backup: { to: /mnt/backup }
+        """
+            .formatted(weekly);
+    Stack stack = Stack.file(file).with(new FileSystemEngine());
+    stack
+        .node("n1")
+        .disk("/dev/vdb", "1G")
+        .mount("/srv/data", "/dev/vdb", "ext4", "rw")
+        .reply(
+            BackupFacts.NAME,
+            "now %s\nlast:data %1$s\nsince %s\nproven:data %s\nunproven:data %s\n"
+                .formatted(day(100), day(since), restored == 0 ? "" : day(restored), why));
+    Context context = stack.context();
+    return new BackupEngine().nodeStates(context).getFirst();
+  }
+
+  private static long day(int number) {
+    return Duration.ofDays(number).toSeconds();
+  }
+}
