@@ -77,12 +77,16 @@ final class Making {
       # shellcheck disable=SC2086
       forget_old() { at_once forget --host "$cluster" --tag "$tag" --tag "_$layer" --group-by host,tags --keep-within 2d $keep --prune > "$out" 2>&1; }
 
+      # Deleting needs the place for itself, and reads the list of all files: once a day is enough.
+      is_thinned() {
+        thinned="$(date +%F) $to $keep"
+        [ "$(cat "$home/$layer.thinned" 2> /dev/null)" = "$thinned" ]
+      }
+
       thin_out() {
         # where this clock is the one that is wrong, the new backup would count as an old one
         [ -z "$ahead" ] || { progress 'a backup is from the future: old ones are kept until that is mended'; return; }
-        # it needs the place for itself, and reads the list of all files where it deletes: once a day is enough
-        thinned="$(date +%F) $to $keep"
-        [ "$(cat "$home/$layer.thinned" 2> /dev/null)" != "$thinned" ] || return 0
+        ! is_thinned || return 0
         if forget_old || { grep -q 'already locked' "$out" && at_place unlock > /dev/null 2>&1 && forget_old; }; then
           printf '%s\\n' "$thinned" > "$home/$layer.thinned"
         # restic's last line advises to take the lock away
@@ -213,7 +217,9 @@ final class Making {
       }
 
       back_up() {
-        look
+        # each call of restic logs in and derives the key anew: with nothing to decide or to delete, one is enough
+        if [ "$verb" = run ] && [ -e "$home/made" ] && is_thinned; then looked=false
+        else looked=true; look; fi
         if [ "$verb" = due ]; then
           begun=$(date --date="today $at" +%s)
           [ "$begun" -le "$now" ] || begun=$(date --date="yesterday $at" +%s)
@@ -247,7 +253,11 @@ final class Making {
           done
         let_go
         trap - EXIT
-        [ "$(tail -n 1 "$out")" = 'ended 0' ] || fail "$(grep -v -e '^$' -e '^\\[' -e '^ended' "$out" | tail -n 3)"
+        if [ "$(tail -n 1 "$out")" != 'ended 0' ]; then
+          # it knows the causes that lie at the other end
+          $looked || open_place
+          fail "$(grep -v -e '^$' -e '^\\[' -e '^ended' "$out" | tail -n 3)"
+        fi
         if [ -e "$run/$layer.short" ]; then
           # restic has taken what it got for the whole
           at_place forget "$(sed -n 's/^snapshot \\([0-9a-f]*\\) saved$/\\1/p' "$out")" > /dev/null 2>&1 || :
@@ -257,7 +267,8 @@ final class Making {
         progress "$(sed -n 's/^Added to the repo[a-z]*: *\\([^(]*[^( ]\\) *(.*/stored \\1/p' "$out")"
         echo "$begun" > "$home/$layer.last"
         rm -f "$home/$layer.error"
-        thin_out
+        # it may be the next day by now, and nothing is deleted without knowing what is there
+        ! $looked || thin_out
       }
       """;
 }

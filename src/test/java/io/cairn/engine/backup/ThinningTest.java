@@ -22,6 +22,34 @@ class ThinningTest {
   })
   void onceADayUnlessSomethingHasChanged(String story, int times, @TempDir Path folder)
       throws Exception {
+    assertThat(asked(story, folder)).hasContent("forget\n".repeat(times));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "back_up, backup",
+    "verb=due; back_up, look backup",
+    "rm made; back_up, look backup",
+    "day=2; back_up, look backup forget",
+    "keep=less; back_up, look backup forget",
+    "hold_files() { day=2; }; back_up, backup",
+    "works=false; ! (back_up), backup open_place"
+  })
+  void aSecondBackupOfTheDayNeedsNoLookAndDeletesNothing(
+      String story, String calls, @TempDir Path folder) throws Exception {
+    String first =
+        """
+        verb=run from=. run=. before='' at=02:00 now=9 last=0
+        look() { echo look >> asked; }
+        open_place() { echo open_place >> asked; }
+        hold_files() { :; }
+        read_files() { at_once backup; }
+        back_up; : > made; : > asked
+        """;
+    assertThat(asked(first + story, folder)).hasContent(calls.replace(' ', '\n'));
+  }
+
+  private static Path asked(String story, Path folder) throws Exception {
     String around =
         """
         home=. out=out cluster=c layer=data tag=data to=there keep=much ahead='' day=1 works=true
@@ -31,6 +59,6 @@ class ThinningTest {
         """;
     ProcessBuilder shell = new ProcessBuilder("sh", "-euc", Making.SHELL + around + story);
     assertThat(shell.directory(folder.toFile()).start().waitFor()).isZero();
-    assertThat(folder.resolve("asked")).hasContent("forget\n".repeat(times));
+    return folder.resolve("asked");
   }
 }
