@@ -40,7 +40,8 @@ import picocli.CommandLine.Parameters;
       "  cairn drill --lab                  what can be tried",
       "  cairn drill power --lab            the node in use loses its power",
       "  cairn drill power --times 10 --lab   again and again, where it is in use then",
-      "  cairn drill --all --report 2026-Q1 --lab"
+      "  cairn drill --all --report 2026-Q1 --lab",
+      "  cairn drill --random 30 --seed 1 --lab"
     },
     exitCodeList = {
       "0:all was as expected",
@@ -82,8 +83,30 @@ final class DrillCommand implements Callable<Integer> {
       description = "write what came of it to NAME.txt, NAME.json and NAME.html")
   private @Nullable Path report;
 
+  @Option(
+      names = "--random",
+      paramLabel = "N",
+      description = "in the lab: so many random sequences of outages, repairs and commands")
+  private @Nullable Integer random;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "S",
+      description = "of the first random sequence; the next one has S+1 (default: 1)")
+  private @Nullable Integer seed;
+
   @Override
   public Integer call() {
+    if (random != null) {
+      if (random < 1 || all || failure != null || times != 1 || report != null) {
+        throw new Trouble(
+            "--random takes a number from 1, and no failure, --all, --times or --report.");
+      }
+      return RandomDrill.run(cluster, random, seed == null ? 1 : seed);
+    }
+    if (seed != null) {
+      throw new Trouble("--seed belongs to --random.");
+    }
     if (all && failure != null) {
       throw new Trouble("--all stands for every failure: leave '" + failure + "' out.");
     }

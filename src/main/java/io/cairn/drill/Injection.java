@@ -106,7 +106,7 @@ record Injection(Drill drill) {
         until crm_resource --locate --resource cairn-%s 2>&1 | grep -q ': %s' || [ $waited -ge 900 ]; do
           waited=$((waited + 5)); sleep 5
         done
-        rm -f /run/systemd/system/*.d/cairn-drill.conf
+        rm -f /run/systemd/system/*.d/cairn-drill.conf /var/lib/cairn/pacemaker/start-failed-*
         systemctl daemon-reload
         crm_resource --cleanup"""
             .formatted(

@@ -6,6 +6,7 @@ import io.cairn.graph.IpAddress;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,6 +16,14 @@ import java.util.Optional;
  * @param test shell that succeeds when the service answers
  */
 public record ServiceClient(LayerName service, IpAddress address, NodeName from, String test) {
+  /** The clients of all services over that layer. */
+  public static List<ServiceClient> over(Layer layer, NodeName from, Cluster cluster) {
+    return cluster.upFrom(layer).stream()
+        .filter(Layer.Service.class::isInstance)
+        .flatMap(service -> of((Layer.Service) service, from, cluster).stream())
+        .toList();
+  }
+
   /** Empty for a service without a floating IP, or whose {@code ready} is a command. */
   static Optional<ServiceClient> of(Layer.Service service, NodeName from, Cluster cluster) {
     return cluster.downFrom(service).stream()

@@ -46,7 +46,11 @@ public record Drills(Site site, Function<NodeName, Host> clients, Predicate<Cont
     try {
       for (Layer.FileSystem each : drill.fileSystems()) {
         site.tell(drill.node(), Writer.begin(each, site.cluster().nodesOf(each)), "");
-        writers.add(new Writer(each, site.cluster().nodesOf(each).stream().map(clients).toList()));
+        writers.add(
+            new Writer(
+                each,
+                site.cluster().nodesOf(each).stream().map(clients).toList(),
+                Duration.ofMillis(50)));
       }
       boolean isReady =
           await(
@@ -83,10 +87,7 @@ public record Drills(Site site, Function<NodeName, Host> clients, Predicate<Cont
       Optional<Duration> redundant = Optional.of(since(start)).filter(_ -> isBack);
       writers.forEach(Writer::close);
       Context now = site.glance();
-      List<Drilled.Client> told =
-          writers.stream()
-              .map(writer -> new Drilled.Client(writer.answers(), kept(writer, now)))
-              .toList();
+      List<Drilled.Client> told = writers.stream().map(writer -> writer.result(site, now)).toList();
       return Optional.of(
           new Drilled(drill, begun, told, services, phases(told, clocks), redundant));
     } finally {
@@ -100,12 +101,20 @@ public record Drills(Site site, Function<NodeName, Host> clients, Predicate<Cont
   }
 
   private boolean await(long start, Duration limit, BooleanSupplier condition) {
+    return await(
+            limit.minus(since(start)), PAUSE, () -> site.isStopped() || condition.getAsBoolean())
+        && !site.isStopped();
+  }
+
+  /** Whether the condition came true within the limit. */
+  static boolean await(Duration limit, Duration pause, BooleanSupplier condition) {
+    long start = System.nanoTime();
     while (!condition.getAsBoolean()) {
-      if (since(start).compareTo(limit) > 0 || site.isStopped()) {
+      if (since(start).compareTo(limit) >= 0) {
         return false;
       }
       try {
-        Thread.sleep(PAUSE);
+        Thread.sleep(pause);
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         return false;
@@ -127,15 +136,6 @@ public record Drills(Site site, Function<NodeName, Host> clients, Predicate<Cont
                       Duration.ofNanos(Long.parseLong(reply.out().strip()) - System.nanoTime())));
     }
     return clocks;
-  }
-
-  private Optional<List<String>> kept(Writer writer, Context now) {
-    return now.activeOn(writer.on()).stream()
-        .findFirst()
-        .flatMap(
-            node -> site.ask(node, Writer.end(writer.on(), site.cluster().nodesOf(writer.on()))))
-        .filter(Reply::ok)
-        .map(reply -> reply.out().lines().toList());
   }
 
   /** In the longest silence, by the journal of the node that ended it. */

@@ -15,7 +15,7 @@ final class Requester implements AutoCloseable {
   private final boolean isReachable;
   private long lastAnswer;
   private long longest;
-  private volatile boolean isOver;
+  private final Poller poller;
 
   /**
    * Returns after a first request.
@@ -27,18 +27,9 @@ final class Requester implements AutoCloseable {
     this.isReachable =
         host.run(client.test(), "", _ -> {}) instanceof Outcome.Ended(var reply) && reply.ok();
     lastAnswer = System.nanoTime();
-    Thread.ofPlatform().daemon().start(() -> request(host));
-  }
-
-  private void request(Host host) {
-    try (host) {
-      while (isReachable && !isOver) {
-        if (host.run(client.script(), "", _ -> answered()) instanceof Outcome.Lost) {
-          Thread.sleep(Duration.ofMillis(500));
-        }
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
+    poller = new Poller(host, _ -> client.script(), _ -> answered());
+    if (!isReachable) {
+      poller.close();
     }
   }
 
@@ -61,6 +52,6 @@ final class Requester implements AutoCloseable {
 
   @Override
   public void close() {
-    isOver = true;
+    poller.close();
   }
 }

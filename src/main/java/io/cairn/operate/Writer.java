@@ -1,11 +1,13 @@
 package io.cairn.operate;
 
 import io.cairn.drill.Answers;
+import io.cairn.drill.Drilled;
+import io.cairn.engine.Context;
+import io.cairn.engine.Reply;
 import io.cairn.engine.Shell;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.host.Host;
-import io.cairn.host.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,14 +19,23 @@ final class Writer implements AutoCloseable {
 
   private final Layer.FileSystem on;
   private final List<Answers.Answer> answers = new ArrayList<>();
-  private volatile boolean isOver;
+  private final List<Poller> pollers;
 
   /**
    * @param hosts connections of its own, one to each node that may have it; it closes them
+   * @param pause after each record
    */
-  Writer(Layer.FileSystem on, List<Host> hosts) {
+  Writer(Layer.FileSystem on, List<Host> hosts, Duration pause) {
     this.on = on;
-    hosts.forEach(host -> Thread.ofPlatform().daemon().start(() -> write(host)));
+    this.pollers =
+        hosts.stream()
+            .map(
+                host ->
+                    new Poller(
+                        host,
+                        round -> script(host.node(), round, pause),
+                        record -> take(host, record)))
+            .toList();
   }
 
   /**
@@ -37,7 +48,7 @@ final class Writer implements AutoCloseable {
   }
 
   /** Shell that prints what is in the files, and takes them away. */
-  static String end(Layer.FileSystem on, List<NodeName> nodes) {
+  private static String end(Layer.FileSystem on, List<NodeName> nodes) {
     return "cat -- " + paths(on, nodes) + " && " + forget(on, nodes);
   }
 
@@ -56,41 +67,39 @@ final class Writer implements AutoCloseable {
     return Shell.quote(on.mount() + RECORDS + "-" + node);
   }
 
-  private void write(Host host) {
-    try (host) {
-      for (int piece = 1; !isOver; piece++) {
-        String prefix = host.node() + "-" + piece + "-";
-        if (host.run(script(host.node(), prefix), "", record -> take(host, record))
-            instanceof Outcome.Lost) {
-          Thread.sleep(Duration.ofMillis(500));
-        }
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
   // the file is there only where the file system is; a program for each record keeps nothing open
   // that would be in the way of its end
-  private String script(NodeName node, String prefix) {
+  private String script(NodeName node, int round, Duration pause) {
     return """
         for n in 1 2 3 4 5 6 7 8 9 10; do
           if [ -e %2$s ] && echo "%1$s$n" | dd of=%2$s oflag=append conv=notrunc,nocreat,fsync status=none 2> /dev/null; then
             progress "%1$s$n"
-            sleep 0.05
+            sleep %3$s
           else
-            sleep 0.3
+            sleep %4$s
           fi
         done"""
-        .formatted(prefix, path(on, node));
+        .formatted(
+            node + "-" + round + "-",
+            path(on, node),
+            pause.toMillis() / 1000.0,
+            Math.max(300, pause.toMillis()) / 1000.0);
   }
 
   private synchronized void take(Host host, String record) {
     answers.add(new Answers.Answer(record, host.node(), System.nanoTime()));
   }
 
-  Layer.FileSystem on() {
-    return on;
+  /** Reads its records where the file system is mounted, and removes them. */
+  Drilled.Client result(Site site, Context now) {
+    Answers told = answers();
+    return new Drilled.Client(
+        told,
+        now.activeOn(on).stream()
+            .findFirst()
+            .flatMap(node -> site.ask(node, end(on, site.cluster().nodesOf(on))))
+            .filter(Reply::ok)
+            .map(reply -> reply.out().lines().toList()));
   }
 
   /** Whether somebody answers at present. */
@@ -106,6 +115,6 @@ final class Writer implements AutoCloseable {
   /** Its threads end with what they are at. */
   @Override
   public void close() {
-    isOver = true;
+    pollers.forEach(Poller::close);
   }
 }

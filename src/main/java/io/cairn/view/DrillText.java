@@ -1,6 +1,8 @@
 package io.cairn.view;
 
 import io.cairn.drill.Drilled;
+import io.cairn.drill.SequenceResult;
+import io.cairn.graph.Plural;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -38,5 +40,14 @@ public final class DrillText {
         .wrong()
         .forEach(line -> text.append("  ").append(screen.paint(Ink.BAD, line)).append('\n'));
     return text.toString();
+  }
+
+  /** The verdict on a random sequence. */
+  public static String of(SequenceResult result) {
+    Drilled.Client client = result.client();
+    return result.wrong().isEmpty()
+        ? "  passed: %s acknowledged, none lost; no answer for %s at most"
+            .formatted(Plural.of(client.acknowledged(), "write"), Prose.span(client.silence()))
+        : "  FAILED: " + String.join(" ", result.wrong());
   }
 }

@@ -63,6 +63,7 @@ class OutagesLabTest {
     all.add(Named.of("both lose power, one comes back", this::oneComesBack));
     all.add(Named.of("the stale one comes back", this::theStaleOneComesBack));
     String turn = System.getProperty("cairn.turn", "");
+    all.add(Named.of("random", () -> random(turn.isEmpty() ? "1" : turn, turn.isEmpty() ? 30 : 1)));
     if (!turn.isEmpty()) {
       return IntStream.range(0, 2)
           .mapToObj(i -> all.get((Integer.parseInt(turn) + i) % all.size()))
@@ -83,6 +84,13 @@ class OutagesLabTest {
   private void drill(String name) {
     assertThat(program.cairn("drill", name, "--lab").exits(0).text())
         .contains("db at 10.1.0.30, from arbiter: no answer for");
+  }
+
+  private void random(String firstSeed, int count) {
+    for (int i = 0; i < count; i++) {
+      String seed = Integer.toString(Integer.parseInt(firstSeed) + i);
+      program.cairn("drill", "--random", "1", "--seed", seed, "--lab").exits(0);
+    }
   }
 
   private void oneComesBack() {

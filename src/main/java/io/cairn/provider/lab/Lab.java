@@ -158,6 +158,12 @@ public final class Lab {
     }
   }
 
+  /** Gives a node power, and does not wait for it. */
+  public void switchOn(NodeName node) {
+    requireNode(node);
+    power.switchOn(node);
+  }
+
   /**
    * Has a new server come in the place of a node: another system disk, blank disks, another host
    * key, with the same name and addresses. What was on it is gone.

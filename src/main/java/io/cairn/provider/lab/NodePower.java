@@ -62,7 +62,8 @@ final class NodePower {
     return Processes.of(folder.node(node).path());
   }
 
-  private synchronized boolean switchOn(NodeName node) {
+  /** Whether it was off. */
+  synchronized boolean switchOn(NodeName node) {
     try (FileLock _ = lock(node)) {
       boolean isOff = !qemu(node).any();
       if (isOff) {

@@ -1,0 +1,28 @@
+package io.cairn.drill;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What came of a sequence.
+ *
+ * @param stoppedFor why it was not followed to a healthy cluster
+ */
+public record SequenceResult(
+    Sequence sequence, Drilled.Client client, Samples samples, Optional<String> stoppedFor) {
+  /** In sentences; none when it passed. */
+  public List<String> wrong() {
+    List<String> wrong = new ArrayList<>(stoppedFor.stream().toList());
+    if (samples.hadTwoPrimaries()) {
+      wrong.add("Both nodes were primary at the same time.");
+    }
+    if (client.lost() > 0) {
+      wrong.add("Acknowledged writes that are lost: " + client.lost() + ".");
+    }
+    if (stoppedFor.isEmpty() && client.kept().isEmpty()) {
+      wrong.add("The records on " + client.layer() + " cannot be read.");
+    }
+    return wrong;
+  }
+}

@@ -1,0 +1,181 @@
+package io.cairn.operate;
+
+import io.cairn.drill.Drilled;
+import io.cairn.drill.Event;
+import io.cairn.drill.Sample;
+import io.cairn.drill.Samples;
+import io.cairn.drill.Sequence;
+import io.cairn.drill.SequenceResult;
+import io.cairn.drill.ServiceClient;
+import io.cairn.engine.Context;
+import io.cairn.engine.Reply;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import io.cairn.host.Host;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Lets the events of one sequence happen, and watches one DRBD resource meanwhile. */
+public final class SequenceRun implements AutoCloseable {
+  /** For an outage to take effect. */
+  private static final Duration EFFECT = Duration.ofSeconds(20);
+
+  /** For a replica without proof to be promoted by mistake. */
+  private static final Duration IDLE = Duration.ofSeconds(45);
+
+  /** For a takeover: a boot, fencing by watchdog, and the lease of an interrupted command. */
+  private static final Duration LIMIT = Duration.ofMinutes(6);
+
+  /**
+   * The lab and its cluster.
+   *
+   * @param clients opens a further connection
+   * @param cause makes an event happen; returns once it has begun, or a command has ended
+   * @param progress takes a line for each event and its outcome
+   */
+  public record Setting(
+      Site site,
+      Function<NodeName, Host> clients,
+      Predicate<Context> isHealthy,
+      Consumer<Event> cause,
+      Consumer<String> progress) {}
+
+  private final Setting setting;
+  private final Site site;
+  private final Layer.FileSystem data;
+  private final List<NodeName> nodes;
+  private final Writer writer;
+  private final List<Poller> samplers;
+  private final List<Sample> samples = new ArrayList<>();
+
+  /** Begins to write to the file system, which is mounted on {@code active}. */
+  public SequenceRun(Setting setting, Layer.Drbd resource, Layer.FileSystem data, NodeName active) {
+    this.setting = setting;
+    this.site = setting.site();
+    this.data = data;
+    this.nodes = site.cluster().nodesOf(resource);
+    site.tell(active, Writer.begin(data, nodes), "");
+    this.writer =
+        new Writer(data, nodes.stream().map(setting.clients()).toList(), Duration.ofMillis(700));
+    this.samplers =
+        nodes.stream()
+            .map(
+                node ->
+                    new Poller(
+                        setting.clients().apply(node),
+                        _ -> Sample.script(resource.name()),
+                        line -> take(node, line)))
+            .toList();
+  }
+
+  private synchronized void take(NodeName node, String line) {
+    Sample.parse(node, System.nanoTime(), line).ifPresent(samples::add);
+  }
+
+  private synchronized Samples samples() {
+    return new Samples(samples);
+  }
+
+  /** At the first thing that is wrong it stops, and leaves the lab as it is then. */
+  public SequenceResult follow(Sequence sequence) {
+    Optional<String> wrong =
+        await(LIMIT, () -> isServed() && nodes.stream().allMatch(this::isPresent))
+            ? Optional.empty()
+            : Optional.of("The service did not answer before the first event.");
+    for (int done = 1; done <= sequence.events().size() && wrong.isEmpty(); done++) {
+      wrong = happen(sequence, done);
+    }
+    if (wrong.isEmpty()
+        && !await(LIMIT, () -> isServed() && setting.isHealthy().test(site.glance()))) {
+      wrong = Optional.of("With everything repaired, the cluster did not become healthy.");
+    }
+    close();
+    Drilled.Client client =
+        wrong.isEmpty()
+            ? writer.result(site, site.glance())
+            : new Drilled.Client(writer.answers(), Optional.empty());
+    return new SequenceResult(sequence, client, samples(), wrong);
+  }
+
+  private Optional<String> happen(Sequence sequence, int done) {
+    Event event = sequence.events().get(done - 1);
+    boolean isTakeover = event.kind() == Event.Kind.FAILOVER;
+    if (isTakeover && (isServed() || !isPresent(event.node()) || samples().isStale(event.node()))) {
+      return Optional.empty();
+    }
+    setting.progress().accept(event.text());
+    setting.cause().accept(event);
+    if (isTakeover) {
+      return await(LIMIT, this::isServed)
+          ? Optional.empty()
+          : Optional.of("'cairn failover' did not bring the service back.");
+    }
+    if (event.overlap().isPresent()) {
+      await(event.overlap().get(), () -> false);
+      return Optional.empty();
+    }
+    await(EFFECT, () -> false);
+    return settle(
+        node -> !sequence.awaits(done, Event.Kind.POWER_ON, node),
+        node -> !sequence.awaits(done, Event.Kind.MAINTAIN_DONE, node));
+  }
+
+  /** Waits until the service answers, or it is clear that no node has to run it. */
+  private Optional<String> settle(Predicate<NodeName> hasPower, Predicate<NodeName> mayServe) {
+    // without a watchdog, a node that is off with its BMC cannot be fenced
+    boolean canFence =
+        nodes.stream()
+            .allMatch(
+                node -> hasPower.test(node) || site.cluster().node(node).fencing().watchdog());
+    Predicate<NodeName> mustServe =
+        mayServe.and(node -> canFence && samples().mustServe(node, System.nanoTime()));
+    BooleanSupplier isOpen =
+        () -> nodes.stream().anyMatch(mustServe.or(hasPower.and(node -> !isPresent(node))));
+    long begun = System.nanoTime();
+    while (!isServed()) {
+      if (!await(IDLE, () -> isOpen.getAsBoolean() || isServed())) {
+        setting.progress().accept("  no service: no node has quorum and a current replica");
+        return Optional.empty();
+      }
+      if (Duration.ofNanos(System.nanoTime() - begun).compareTo(LIMIT) > 0) {
+        return nodes.stream()
+            .filter(mustServe)
+            .findFirst()
+            .map("No service, though %s has quorum and a current replica."::formatted);
+      }
+      await(Duration.ofSeconds(1), () -> false);
+    }
+    setting.progress().accept("  served by " + writer.answers().last().orElseThrow());
+    return Optional.empty();
+  }
+
+  private boolean isPresent(NodeName node) {
+    return samples().present(node, System.nanoTime()).isPresent();
+  }
+
+  /** The services are asked on their own node: any other one may be off, or cut off from it. */
+  private boolean isServed() {
+    if (!writer.isAnswered()) {
+      return false;
+    }
+    NodeName active = writer.answers().last().orElseThrow();
+    return ServiceClient.over(data, active, site.cluster()).stream()
+        .allMatch(client -> site.ask(active, client.test()).filter(Reply::ok).isPresent());
+  }
+
+  private static boolean await(Duration limit, BooleanSupplier condition) {
+    return Drills.await(limit, Duration.ofSeconds(2), condition);
+  }
+
+  @Override
+  public void close() {
+    writer.close();
+    samplers.forEach(Poller::close);
+  }
+}
