@@ -40,6 +40,11 @@ final class DrbdPaths {
     return ROLES + "/" + resource + ".changed";
   }
 
+  /** A copy of the holder mark as it was when the resource came up. */
+  static String oldMark(LayerName resource) {
+    return ROLES + "/" + resource + ".old-mark";
+  }
+
   /** Keeps the resource down while not all of its copies went back to a snapshot. */
   static String restoring(LayerName resource) {
     return "/etc/systemd/system/" + upUnit(resource) + ".d/restore-not-ended.conf";

@@ -160,6 +160,7 @@ final class DrbdRemoval {
             DrbdPaths.roles(view.name()),
             DrbdPaths.growing(view.name()),
             DrbdPaths.changed(view.name()),
+            DrbdPaths.oldMark(view.name()),
             Units.holderMark(view.name())));
     return Step.layer(view.name(), "remove", node)
         .says("Remove its configuration, secret and units", "they are there")

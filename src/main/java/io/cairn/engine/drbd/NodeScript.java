@@ -27,6 +27,7 @@ final class NodeScript {
       roles=@ROLES@/$resource.roles
       growing=@ROLES@/$resource.growing
       changed=@ROLES@/$resource.changed
+      old_mark=@ROLES@/$resource.old-mark
       former=cairn-$resource-former-end
 
       say() { printf '%s: %s\\n' "$resource" "$*"; }
@@ -72,6 +73,8 @@ final class NodeScript {
 
       up() {
         modprobe drbd
+        # while the resource was down here, the peer may have taken over
+        if [ -e "$mark" ] && [ -z "$(state)" ]; then mkdir -p "${old_mark%/*}"; cat "$mark" > "$old_mark"; fi
         await_disk "$(drbdadm sh-ll-dev "$resource")"
         [ ! -e "/dev/mapper/$former" ] || let_go
         case $(state) in *' ds:'[!D]*) ;; *) find_metadata ;; esac
@@ -143,13 +146,15 @@ final class NodeScript {
         masked drbdadm down "$resource"
       }
 
+      has_new_mark() { [ -e "$mark" ] && { [ ! -e "$old_mark" ] || [ "$(cat "$mark")" != "$(cat "$old_mark")" ]; }; }
+
       # Without force: refused while the peer is primary, and without up-to-date data. Without the peer DRBD cannot tell: then
-      # only where Cairn or Pacemaker has put the mark, not on a standby where somebody starts a unit that requires this one.
+      # only where Cairn or Pacemaker has put the mark since the resource came up, not where somebody starts a unit that requires this one.
       primary() {
         was=secondary
         case $(state) in
           *' ro:Primary/'*) was=primary ;;
-          *' ro:Secondary/Unknown '*) [ -e "$mark" ] || { say "not promoted: the peer may be primary; see 'cairn failover'"; return 1; } ;;
+          *' ro:Secondary/Unknown '*) has_new_mark || { say "not promoted: the peer may be primary; see 'cairn failover'"; return 1; } ;;
         esac
         masked drbdadm primary "$resource"
         [ "$was" = primary ] || record primary
@@ -189,7 +194,7 @@ final class NodeScript {
             *' ro:Secondary/Unknown ds:UpToDate/'*)
               if [ "$now" -ge 30 ] && may_start_alone; then ready=yes; fi ;;
           esac
-          if [ "$ready" = yes ] && systemctl start "cairn-primary-$resource.service"; then
+          if [ "$ready" = yes ] && rm -f "$old_mark" && systemctl start "cairn-primary-$resource.service"; then
             say 'starting what lies over it'
             exec systemctl start --no-block "cairn-$resource.target"
           fi

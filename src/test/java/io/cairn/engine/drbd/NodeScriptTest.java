@@ -229,6 +229,28 @@ class NodeScriptTest {
     assertThat(node.run(script).toString()).contains("did primary");
   }
 
+  /** The peer may have taken over while this node was off. */
+  @Test
+  void aFormerPrimaryIsNotPromotedWithoutThePeerOnItsOldMark() throws Exception {
+    String alone = "WFConnection ro:Secondary/Unknown ds:UpToDate/DUnknown C r-----";
+    Path mark = Files.createDirectory(folder.resolve("holder")).resolve("r0");
+    Files.writeString(mark, "since 2026-01-01T00:00:00Z\n");
+    String script = NodeScript.file().text().replace("/var/lib/cairn", folder.toString());
+    ScriptedNode node =
+        new ScriptedNode(folder)
+            .states(List.of(alone))
+            .tool("modprobe", "")
+            .tool("sleep", "")
+            .tool("drbdadm", "case $1 in sh-dev) echo /dev/drbd1 ;; esac");
+    node.run("set -- up r0\n" + script);
+    node.tool("drbdadm", "case $1 in sh-dev) echo /dev/drbd0 ;; *) echo \"did $1\" ;; esac");
+    assertThat(node.run("set -- primary r0\n" + script).toString())
+        .contains("not promoted")
+        .doesNotContain("did primary");
+    Files.writeString(mark, "since 2026-01-02T00:00:00Z\n");
+    assertThat(node.run("set -- primary r0\n" + script).toString()).contains("did primary");
+  }
+
   private record Ran(int exit, String err) {}
 
   private Ran shell(String options, String script) throws Exception {
