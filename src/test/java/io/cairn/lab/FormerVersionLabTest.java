@@ -18,15 +18,42 @@ import org.junit.jupiter.api.Test;
 @Tag("lab")
 @Tag("former")
 class FormerVersionLabTest {
-  /** The first version whose clusters are promised to go on. */
-  private static final String COMMIT = "5fc109f";
+  /** The versions whose clusters are promised to go on: formats 1 and 2. */
+  private static final String FIRST = "5fc109f";
+
+  private static final String SECOND = "7d5b71ba";
+
+  private static final String WITH_PACEMAKER =
+      """
+      cluster: second
+      nodes:
+        db1:    { ssh: root@10.1.0.5, address: 10.0.254.1, fence: { ipmi: 10.1.9.5, user: cairn } }
+        db2:    { ssh: root@10.1.0.6, address: 10.0.254.2, fence: { ipmi: 10.1.9.6, user: cairn } }
+        client: { ssh: root@10.1.0.9 }
+      networks:
+        replication: { subnet: 10.0.254.0/30, interface: eth1 }
+        lan:         { subnet: 10.1.0.0/24, interface: eth0 }
+      layers:
+        r0:   { type: drbd, over: /dev/disk/by-id/virtio-data, nodes: [db1, db2], prefer: db1 }
+        data: { type: ext4, over: r0, mount: /srv/data }
+        ip:   { type: address, over: data, network: lan, address: 10.1.0.30/24 }
+        log:  { type: service, over: [data, ip], unit: log.service, ready: 7000 }
+      failover: automatic
+      backup: { to: "sftp:root@10.1.0.9:/srv/backup" }
+      lab: { system: debian/12, memory: 768M, disks: { data: 256M } }
+      """;
 
   private static Path former;
 
   @BeforeAll
   static void formerVersionIsBuilt() throws IOException {
-    former = Files.createTempDirectory("cairn-former");
-    here().run(List.of("sh", "-c", "git archive " + COMMIT + " | tar -x -C " + former)).exits(0);
+    former = sourceOf(FIRST);
+  }
+
+  private static Path sourceOf(String commit) throws IOException {
+    Path source = Files.createTempDirectory("cairn-former");
+    here().run(List.of("sh", "-c", "git archive " + commit + " | tar -x -C " + source)).exits(0);
+    return source;
   }
 
   private static Program here() {
@@ -76,6 +103,39 @@ class FormerVersionLabTest {
     program.awaitHealthy("storage");
     assertThat(program.on("node1", "sha256sum /srv/projects/data").exits(0).text()).isEqualTo(sum);
     program.cairn("plan", "--lab").exits(0);
+    program.cairn("lab", "down").exits(0);
+  }
+
+  @Test
+  void aServiceUnderPacemakerGoesOnAndItsBackupIsRestored() throws IOException {
+    Program program = Program.of("second.yaml", WITH_PACEMAKER);
+    Program second = new Program(sourceOf(SECOND), program.file());
+    program.cairn("lab", "down").exits(0);
+    program.cairn("lab", "up", "--no-apply").exits(0);
+    for (String node : List.of("db1", "db2")) {
+      program.on(node, Files.readString(Path.of("bench.d/log-service.sh"))).exits(0);
+    }
+    second.cairn("apply", "--lab", "--yes").exits(0);
+    BackupPlace.letIn(second, "client");
+    program.on("db1", "echo saved > /srv/data/note").exits(0);
+    second.cairn("backup", "run", "--lab").exits(0);
+    program.on("db1", "echo changed > /srv/data/note").exits(0);
+
+    assertThat(program.cairn("plan", "--lab").exit()).isIn(0, 2);
+    program.cairn("move", "log", "db2", "--lab").exits(0);
+    String process = "systemctl show --property=MainPID log.service";
+    String running = program.on("db2", process).exits(0).text();
+    isTakenOn(program, "second");
+    assertThat(program.on("db2", process).exits(0).text()).isEqualTo(running);
+    program.cairn("backup", "restore", "data", "--in-place", "--yes", "--lab").exits(0);
+    assertThat(program.on("db2", "cat /srv/data/note").text()).isEqualTo("saved\n");
+    program.awaitHealthy("second");
+
+    Acknowledged.begin(program);
+    Acknowledged.await(program, 5);
+    program.cairn("lab", "power", "off", "db2").exits(0);
+    Acknowledged.await(program, 5);
+    Acknowledged.areKeptOn(program, "db1");
     program.cairn("lab", "down").exits(0);
   }
 }
