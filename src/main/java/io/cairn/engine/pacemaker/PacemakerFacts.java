@@ -111,6 +111,11 @@ record PacemakerFacts(Set<String> words, Optional<Xml> configuration, Optional<X
     return after("link-down " + nodeId + " ").toList();
   }
 
+  /** Why the last start of that resource failed here, if it has not run here since. */
+  Optional<String> startFailure(Layer.Drbd resource) {
+    return after("start-failed " + resource.name() + " ").findFirst();
+  }
+
   private Stream<String> after(String prefix) {
     return words.stream()
         .filter(word -> word.startsWith(prefix))

@@ -37,6 +37,9 @@ record PacemakerRules(Context context, Members members) {
                   "cairn apply starts it. Why it ended: journalctl -u corosync -u pacemaker"));
     }
     List<Finding> findings = new QuorumRules(members, node, seen).all();
+    for (Layer.Drbd resource : members.resources()) {
+      seen.startFailure(resource).ifPresent(why -> findings.add(startFailed(node, resource, why)));
+    }
     // one tells for all
     boolean isFirst =
         members.nodes().stream()
@@ -164,6 +167,16 @@ record PacemakerRules(Context context, Members members) {
             "It ends some seconds after the replicas are in sync. If they are, and it stays, on any node:\n"
                 + "  crm_attribute --node %s --name %s --delete; crm_resource --cleanup"
                     .formatted(node, Cib.behind(resource)));
+  }
+
+  private static Finding startFailed(NodeName node, Layer.Drbd resource, String why) {
+    return Finding.warning("HA-17", "The last start on a node failed")
+        .at(node + ": " + resource.name())
+        .saw(why, "a node that can take over")
+        .because(
+            "A failover to that node would probably fail too. The warning ends when the resource has run there.",
+            "Repair the cause, then prove it with 'cairn move %s %s'. To dismiss it unproved, on %2$s:\n  rm /var/lib/cairn/pacemaker/start-failed-%1$s"
+                .formatted(resource.name(), node));
   }
 
   private static Finding failed(Xml failure, boolean isGivenUp) {

@@ -101,6 +101,7 @@ case $1 in
     # a probe follows each restart of Pacemaker, which forgets the attributes
     [ "${OCF_RESKEY_CRM_meta_interval:-0}" != 0 ] || rm -f "$run"/attribute-*
     report ;;
+  report) [ ! -e "$run/member" ] || report ;;
   lift-bans) for resource in $resources; do lift_ban_if_in_sync || true; done ;;
   validate-all) ;;
   meta-data)

@@ -59,14 +59,25 @@ is_wanted() {
 # Resources have moved behind Pacemaker's back.
 reprobe() {
   if whole_cluster --query; then
-    ids=$(crm_resource --list-raw | grep '^cairn-' | grep -v '^cairn-board-') || true
+    ids="cairn_node $(crm_resource --list-raw | grep '^cairn-' | grep -v '^cairn-board-' || true)"
   else
     ids=$(held)
   fi
   # another node may have seen to it
   [ -n "$ids" ] || return 0
-  for id in cairn_node $ids; do crm_resource --refresh --resource "$id" > /dev/null 2>&1 || true; done
+  /usr/lib/ocf/resource.d/cairn/node report || true
+  for id in $ids; do crm_resource --refresh --resource "$id" > /dev/null 2>&1 || true; done
   await_idle || true
+}
+
+# A refresh probes on all nodes, and a second one would begin that again: so the DC has a minute's start.
+await_dc() {
+  tries=0
+  while [ $tries -lt 20 ] && [ -n "$(held)" ]; do
+    ! crm_mon --one-shot --output-as=xml | grep -q "<current_dc .* name=\"$(uname -n)\"" || return 0
+    tries=$((tries + 1))
+    sleep 3
+  done
 }
 
 release() {
@@ -96,14 +107,15 @@ case $verb in
         rounds=$((rounds + 1))
         [ $((rounds % 10)) != 0 ] || renew
       done
-      last=$(cat "$lock.holder" 2> /dev/null || true)
+      last=$(cat "$lock.held")
+      await_dc
       reprobe
       ! flock "$lock.held" sh "$0" let-go "$last" || break
       sleep 1
     done ;;
   let-go)
-    # a change made meanwhile has not been probed
-    [ "$(cat "$lock.holder" 2> /dev/null || true)" = "$1" ] && ! is_wanted 0 || exit 1
+    # a command that has asked for the hold meanwhile may have moved something since the probes
+    [ "$(cat "$lock.held")" = "$1" ] && ! is_wanted 0 || exit 1
     release ;;
   go-on)
     reprobe

@@ -22,3 +22,6 @@ done
 for board in /var/lib/cairn/pacemaker/board-*.sh; do
   [ ! -e "$board" ] || { board=${board##*/board-}; echo "board ${board%.sh}"; }
 done
+for failure in /var/lib/cairn/pacemaker/start-failed-*; do
+  [ ! -e "$failure" ] || { read -r reason < "$failure"; echo "start-failed ${failure##*/start-failed-} $reason"; }
+done

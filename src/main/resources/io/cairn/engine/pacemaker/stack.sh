@@ -7,6 +7,8 @@ resource=${OCF_RESKEY_resource:-}
 target=cairn-$resource.target
 primary=cairn-primary-$resource.service
 mark=/var/lib/cairn/holder/$resource
+# Pacemaker forgets a failed start after its failure-timeout, without having tried again. This stays until the stack has run here.
+start_failure=/var/lib/cairn/pacemaker/start-failed-$resource
 
 load() {
   for library in replica health cluster; do
@@ -85,6 +87,7 @@ monitor() {
     return 0
   fi
   examine
+  [ -n "$failed$pending" ] || [ ! -e "$start_failure" ] || rm -f "$start_failure"
   [ -n "$failed" ] || return 0
   reason=$last_words full=''
   ! is_blocked_by_space || full=yes
@@ -147,7 +150,7 @@ start() {
   # bounded, for a unit in a restart loop keeps the job open
   timeout 30 systemctl start -- "$target"
   while examine; [ -z "$failed" ] && [ -n "$pending" ]; do sleep 1; done
-  [ -z "$failed" ] || is_blocked_by_space || { give_up; return 1; }
+  [ -z "$failed" ] || is_blocked_by_space || { echo "$last_words" > "$start_failure"; give_up; return 1; }
 }
 
 # A process with an open file must not get the node fenced, which is what a failed stop does. Where the kernel holds the

@@ -15,9 +15,11 @@ class StackAgentTest {
       "cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----";
   private static final String RESTART = "systemctl start --no-block -- db.service cairn-r0.target";
 
+  private final Path folder;
   private final AgentBed node;
 
   StackAgentTest(@TempDir Path folder) throws IOException {
+    this.folder = folder;
     node = AgentBed.in(folder);
     node.drbd(PRIMARY);
     node.write("etc/systemd/system/cairn-r0.target", "Wants=data.mount\nWants=db.service\n");
@@ -83,6 +85,21 @@ class StackAgentTest {
     assertThat(monitorAt(1000)).isZero();
     service("activating", 3);
     assertThat(monitorAt(1010)).isEqualTo(1);
+  }
+
+  @Test
+  void aFailedStartIsOnRecordUntilTheStackHasRunThere() throws Exception {
+    Path record = folder.resolve("var/lib/cairn/pacemaker/start-failed-r0");
+    service("failed", 0);
+    node.run("stack.sh", "start");
+    assertThat(record).hasContent("db.service does not run");
+    service("active", 0);
+    node.program("ask", "exit 1");
+    monitorAt(1000);
+    assertThat(record).exists();
+    node.program("ask", "");
+    monitorAt(1010);
+    assertThat(record).doesNotExist();
   }
 
   @Test
