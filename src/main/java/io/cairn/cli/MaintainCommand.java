@@ -96,10 +96,19 @@ final class MaintainCommand implements Callable<Integer> {
 
   static int fill(Session session, NodeName node) {
     Context context = session.survey();
+    if (PacemakerOperations.isDown(node, context)) {
+      throw new Trouble(
+          "Pacemaker runs on no node, so %s stays in standby. 'cairn apply' starts it; then run this again."
+              .formatted(node));
+    }
     if (!stand(session, node, false)) {
       return Exit.ERROR;
     }
     for (Layer.Drbd away : Recovery.awayFromHome(context, node)) {
+      if (Move.failsBack(context.cluster(), away)) {
+        System.out.println("Pacemaker moves " + away.name() + " back ('failback: true').");
+        continue;
+      }
       switch (Move.plan(session.survey(), away, node)) {
         case Move.Prospect.Possible back -> {
           int moved = MoveCommand.move(session, back);

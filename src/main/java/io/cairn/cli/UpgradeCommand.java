@@ -2,13 +2,17 @@ package io.cairn.cli;
 
 import io.cairn.cluster.ClusterFile;
 import io.cairn.engine.Context;
+import io.cairn.engine.NodeState;
+import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.graph.NodeName;
+import io.cairn.operate.Recovery;
 import io.cairn.operate.Upgrade;
 import io.cairn.view.Status;
 import io.cairn.view.Verdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -65,7 +69,7 @@ final class UpgradeCommand implements Callable<Integer> {
   private int upgrade(ClusterFile file, NodeName node) {
     Changed changed;
     try (Session session = Session.changing(cluster, file, "cairn upgrade " + node)) {
-      Verdict before = Verdict.of(Status.of(session.survey()));
+      Verdict before = butForStandby(session.survey(), node);
       if (!before.isHealthy()) {
         throw new Trouble("a node is upgraded where all is healthy. " + before.text());
       }
@@ -80,19 +84,39 @@ final class UpgradeCommand implements Callable<Integer> {
     if (changed.exit() != Exit.OK) {
       return changed.exit();
     }
-    try (Session session = Session.reading(cluster, file)) {
-      if (!new Upgrade(session.site(), node).isBack(changed.boot(), UpgradeCommand::isHealthy)) {
-        throw new Trouble(
-            "%1$s is not healthy again. When it is: cairn maintain %1$s --done".formatted(node));
-      }
-    }
+    await(
+        file,
+        node,
+        changed.boot(),
+        now -> butForStandby(now, node).isHealthy(),
+        "%1$s is not healthy again. When it is: cairn maintain %1$s --done".formatted(node));
     try (Session session = Session.changing(cluster, file, "cairn upgrade " + node)) {
       int filled = MaintainCommand.fill(session, node);
-      if (filled == Exit.OK) {
-        System.out.println(
-            node + " is up to date" + (changed.reboots() ? ", and has rebooted." : "."));
+      if (filled != Exit.OK) {
+        return filled;
       }
-      return filled;
+    }
+    // out of standby, its fence devices and its node agent still have to start
+    await(
+        file,
+        node,
+        Optional.empty(),
+        now -> Verdict.of(Status.of(now)).isHealthy() && Recovery.awayFromHome(now, node).isEmpty(),
+        node + " is upgraded, but the cluster is not healthy again: see 'cairn status'.");
+    System.out.println(node + " is up to date" + (changed.reboots() ? ", and has rebooted." : "."));
+    return Exit.OK;
+  }
+
+  private void await(
+      ClusterFile file,
+      NodeName node,
+      Optional<String> formerBoot,
+      Predicate<Context> isBack,
+      String otherwise) {
+    try (Session session = Session.reading(cluster, file)) {
+      if (!new Upgrade(session.site(), node).isBack(formerBoot, isBack)) {
+        throw new Trouble(otherwise);
+      }
     }
   }
 
@@ -127,7 +151,15 @@ final class UpgradeCommand implements Callable<Integer> {
         : failed;
   }
 
-  private static boolean isHealthy(Context context) {
-    return Verdict.of(Status.of(context)).isHealthy();
+  /** The node that is being upgraded may be in standby. */
+  private static Verdict butForStandby(Context context, NodeName node) {
+    Status status = Status.of(context);
+    List<NodeState> aspects =
+        status.aspects().stream()
+            .filter(each -> !(each.node().equals(node) && PacemakerOperations.isOnlyStandby(each)))
+            .toList();
+    return Verdict.of(
+        new Status(
+            status.cluster(), status.observed(), status.layers(), aspects, status.findings()));
   }
 }

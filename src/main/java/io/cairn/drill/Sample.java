@@ -7,25 +7,28 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One look at a node, straight at the kernel and Corosync: Cairn's resource agents are what a drill
- * tests, so they are not asked.
+ * One look at a node. Cairn's resource agents are what a drill tests, so their verdict on the
+ * replica is not asked for.
  *
  * @param at nanoseconds of a clock that only runs forward
  * @param boot differs after each boot
+ * @param flags of "quorate", "member" (Pacemaker has started the node agent) and "bans" (its peer)
  * @param state the resource's line of /proc/drbd, from "cs:" on
  */
-public record Sample(NodeName node, long at, String boot, boolean isQuorate, String state) {
-  private static final Pattern LINE = Pattern.compile("(\\S+) (yes|no) (cs:.* ds:.*)");
+public record Sample(NodeName node, long at, String boot, String flags, String state) {
+  private static final Pattern LINE = Pattern.compile("(\\S+) ([a-z,]+) (cs:.* ds:.*)");
 
   /** Reports some samples as progress; none while the resource is down. */
   public static String script(LayerName resource) {
     return """
         read -r boot < /proc/sys/kernel/random/boot_id
-        minor=$(drbdadm sh-minor %s)
+        minor=$(drbdadm sh-minor %1$s)
         for n in 1 2 3 4 5 6 7 8 9 10; do
-          case $(corosync-quorumtool -s 2> /dev/null) in *'Quorate:          Yes'*) quorate=yes ;; *) quorate=no ;; esac
+          case $(corosync-quorumtool -s 2> /dev/null) in *'Quorate:          Yes'*) flags=quorate ;; *) flags=alone ;; esac
+          [ ! -e /run/cairn/pacemaker/member ] || flags=$flags,member
+          [ ! -s /var/lib/cairn/pacemaker/behind/%1$s ] || flags=$flags,bans
           [ ! -e /proc/drbd ] || while read -r key state; do
-            [ "$key" != "$minor:" ] || progress "$boot $quorate $state"
+            [ "$key" != "$minor:" ] || progress "$boot $flags $state"
           done < /proc/drbd
           sleep 1.5
         done"""
@@ -36,9 +39,16 @@ public record Sample(NodeName node, long at, String boot, boolean isQuorate, Str
   public static Optional<Sample> parse(NodeName node, long at, String line) {
     Matcher parts = LINE.matcher(line);
     return parts.matches()
-        ? Optional.of(
-            new Sample(node, at, parts.group(1), parts.group(2).equals("yes"), parts.group(3)))
+        ? Optional.of(new Sample(node, at, parts.group(1), parts.group(2), parts.group(3)))
         : Optional.empty();
+  }
+
+  boolean isQuorate() {
+    return flags.contains("quorate");
+  }
+
+  boolean isMember() {
+    return flags.contains("member");
   }
 
   boolean isPrimary() {
@@ -58,8 +68,8 @@ public record Sample(NodeName node, long at, String boot, boolean isQuorate, Str
     return state.contains(" ds:UpToDate/Outdated ") || state.contains(" ds:UpToDate/Inconsistent ");
   }
 
-  /** A primary without its peer does so once the fence-peer handler has marked that outdated. */
-  boolean writesAlone() {
-    return isPrimary() && !isConnected() && knowsPeerIsOlder();
+  /** It writes without its peer, or has banned the peer in order to. */
+  boolean goesOnAlone() {
+    return !isConnected() && (flags.contains("bans") || (isPrimary() && knowsPeerIsOlder()));
   }
 }

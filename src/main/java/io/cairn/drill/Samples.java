@@ -14,16 +14,16 @@ public record Samples(List<Sample> all) {
   /** A node that has not been heard of for longer is off, or boots. */
   private static final long RECENT = Duration.ofSeconds(10).toNanos();
 
+  /** Samples in a row that outlast a monitor interval of the node agent. */
+  private static final int SETTLED = 5;
+
   public Samples {
     all = List.copyOf(all);
   }
 
   /** Empty for a node that does not answer, or has its resource down. */
   public Optional<Sample> present(NodeName node, long now) {
-    return all.reversed().stream()
-        .filter(sample -> sample.node().equals(node))
-        .findFirst()
-        .filter(sample -> now - sample.at() < RECENT);
+    return of(node).reversed().stream().findFirst().filter(sample -> now - sample.at() < RECENT);
   }
 
   /**
@@ -33,31 +33,49 @@ public record Samples(List<Sample> all) {
   public boolean mustServe(NodeName node, long now) {
     return present(node, now)
         .filter(sample -> sample.isQuorate() && sample.isUpToDate() && !isStale(node))
-        .filter(
-            sample ->
-                sample.knowsPeerIsOlder()
-                    || lastInSync(node)
-                        .filter(last -> last.boot().equals(sample.boot()))
-                        .isPresent())
+        .filter(sample -> sample.knowsPeerIsOlder() || wasInSyncAsMember(sample))
         .isPresent();
   }
 
-  /** Whether the peer has written alone, or the node was resynchronized, since they were equal. */
+  /** Whether the peer has gone on alone, or a resync has begun, since the two were equal. */
   public boolean isStale(NodeName node) {
-    long since = lastInSync(node).map(Sample::at).orElse(Long.MIN_VALUE);
+    long since = settledInSync(of(node)).map(Sample::at).orElse(Long.MIN_VALUE);
     return all.stream()
         .filter(sample -> sample.at() > since)
         .anyMatch(
             sample ->
                 sample.node().equals(node)
                     ? sample.state().contains(" ds:Inconsistent/")
-                    : sample.writesAlone());
+                    : sample.goesOnAlone());
   }
 
-  private Optional<Sample> lastInSync(NodeName node) {
-    return all.reversed().stream()
-        .filter(sample -> sample.node().equals(node) && sample.isConnected() && sample.isUpToDate())
-        .findFirst();
+  /** Only a member would have heard of a ban. */
+  private boolean wasInSyncAsMember(Sample latest) {
+    List<Sample> membership =
+        of(latest.node()).reversed().stream()
+            .takeWhile(sample -> sample.isMember() && sample.boot().equals(latest.boot()))
+            .toList();
+    return settledInSync(membership.reversed()).isPresent();
+  }
+
+  /** The last sample that ends a run in sync, long enough for the agents to have seen it. */
+  private static Optional<Sample> settledInSync(List<Sample> samples) {
+    Optional<Sample> last = Optional.empty();
+    int run = 0;
+    for (Sample sample : samples) {
+      run = sample.isConnected() && sample.isUpToDate() ? run + 1 : 0;
+      last = run >= SETTLED ? Optional.of(sample) : last;
+    }
+    return last;
+  }
+
+  /** Whether that node's replica has been in sync for long enough to begin. */
+  public boolean isSettled(NodeName node) {
+    return settledInSync(of(node)).isPresent();
+  }
+
+  private List<Sample> of(NodeName node) {
+    return all.stream().filter(sample -> sample.node().equals(node)).toList();
   }
 
   /** Whether a node was seen as primary between two samples in a row in which its peer was. */

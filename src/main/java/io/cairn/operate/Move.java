@@ -85,13 +85,18 @@ public final class Move {
     return cluster
         .mobility(layer)
         .resource()
-        .filter(base -> cluster.policy().failback() && !base.isShared())
-        .filter(base -> cluster.failover(base) == io.cairn.graph.Failover.AUTOMATIC)
-        .map(base -> base.prefer().orElse(cluster.nodesOf(base).getFirst()))
-        .filter(
-            home ->
-                Shift.primaries(context, cluster.mobility(layer).resource().orElseThrow())
-                    .contains(home));
+        .filter(base -> failsBack(cluster, base))
+        .flatMap(
+            base ->
+                Optional.of(base.prefer().orElse(cluster.nodesOf(base).getFirst()))
+                    .filter(Shift.primaries(context, base)::contains));
+  }
+
+  /** Whether Pacemaker brings the resource back to its preferred node. */
+  public static boolean failsBack(Cluster cluster, Layer.Drbd resource) {
+    return cluster.policy().failback()
+        && !resource.isShared()
+        && cluster.failover(resource) == io.cairn.graph.Failover.AUTOMATIC;
   }
 
   private static String names(Cluster cluster, Layer layer) {
@@ -101,6 +106,11 @@ public final class Move {
   private static Prospect checked(
       Context context, Layer.Drbd base, NodeName from, List<Shift> shifts) {
     for (Shift shift : shifts) {
+      if (context.isAside(shift.to())) {
+        return new Prospect.Impossible(
+            shift.to() + " is in standby: Pacemaker would stop the resource there.",
+            "When the work on it is done: cairn maintain " + shift.to() + " --done");
+      }
       Optional<LayerState> target = target(context, shift);
       if (target.isEmpty() || target.get().health() != Health.OK) {
         return new Prospect.Impossible(

@@ -9,6 +9,7 @@ import io.cairn.drill.SequenceResult;
 import io.cairn.drill.ServiceClient;
 import io.cairn.engine.Context;
 import io.cairn.engine.Reply;
+import io.cairn.engine.pacemaker.MaintenanceMode;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.host.Host;
@@ -29,9 +30,6 @@ public final class SequenceRun implements AutoCloseable {
   /** For a replica without proof to be promoted by mistake. */
   private static final Duration IDLE = Duration.ofSeconds(45);
 
-  /** For a takeover: a boot, fencing by watchdog, and the lease of an interrupted command. */
-  private static final Duration LIMIT = Duration.ofMinutes(6);
-
   /**
    * The lab and its cluster.
    *
@@ -50,6 +48,7 @@ public final class SequenceRun implements AutoCloseable {
   private final Site site;
   private final Layer.FileSystem data;
   private final List<NodeName> nodes;
+  private final Duration limit;
   private final Writer writer;
   private final List<Poller> samplers;
   private final List<Sample> samples = new ArrayList<>();
@@ -60,6 +59,10 @@ public final class SequenceRun implements AutoCloseable {
     this.site = setting.site();
     this.data = data;
     this.nodes = site.cluster().nodesOf(resource);
+    // a boot, the lease of an interrupted command, and fencing, whose time grows with node-timeout
+    this.limit =
+        Duration.ofMinutes(6)
+            .plus(site.cluster().policy().nodeTimeout().orElse(Duration.ZERO).multipliedBy(10));
     site.tell(active, Writer.begin(data, nodes), "");
     this.writer =
         new Writer(data, nodes.stream().map(setting.clients()).toList(), Duration.ofMillis(700));
@@ -85,14 +88,13 @@ public final class SequenceRun implements AutoCloseable {
   /** At the first thing that is wrong it stops, and leaves the lab as it is then. */
   public SequenceResult follow(Sequence sequence) {
     Optional<String> wrong =
-        await(LIMIT, () -> isServed() && nodes.stream().allMatch(this::isPresent))
+        await(limit, () -> isServed() && nodes.stream().allMatch(samples()::isSettled))
             ? Optional.empty()
             : Optional.of("The service did not answer before the first event.");
     for (int done = 1; done <= sequence.events().size() && wrong.isEmpty(); done++) {
       wrong = happen(sequence, done);
     }
-    if (wrong.isEmpty()
-        && !await(LIMIT, () -> isServed() && setting.isHealthy().test(site.glance()))) {
+    if (wrong.isEmpty() && !await(limit, () -> isServed() && isWhole(site.glance()))) {
       wrong = Optional.of("With everything repaired, the cluster did not become healthy.");
     }
     close();
@@ -112,7 +114,7 @@ public final class SequenceRun implements AutoCloseable {
     setting.progress().accept(event.text());
     setting.cause().accept(event);
     if (isTakeover) {
-      return await(LIMIT, this::isServed)
+      return await(limit, this::isServed)
           ? Optional.empty()
           : Optional.of("'cairn failover' did not bring the service back.");
     }
@@ -143,7 +145,7 @@ public final class SequenceRun implements AutoCloseable {
         setting.progress().accept("  no service: no node has quorum and a current replica");
         return Optional.empty();
       }
-      if (Duration.ofNanos(System.nanoTime() - begun).compareTo(LIMIT) > 0) {
+      if (Duration.ofNanos(System.nanoTime() - begun).compareTo(limit) > 0) {
         return nodes.stream()
             .filter(mustServe)
             .findFirst()
@@ -153,6 +155,10 @@ public final class SequenceRun implements AutoCloseable {
     }
     setting.progress().accept("  served by " + writer.answers().last().orElseThrow());
     return Optional.empty();
+  }
+
+  private boolean isWhole(Context now) {
+    return setting.isHealthy().test(now) && !MaintenanceMode.isOn(now);
   }
 
   private boolean isPresent(NodeName node) {

@@ -21,13 +21,19 @@ class SamplesTest {
   private long now;
 
   SamplesTest() {
-    see(DB1, "first yes " + PRIMARY);
-    see(DB2, "first yes " + STANDBY);
+    see(DB1, "first quorate,member " + PRIMARY);
+    seeInSync("first quorate,member ");
   }
 
   private void see(NodeName node, String line) {
     now += Duration.ofSeconds(1).toNanos();
     all.add(Sample.parse(node, now, line + " C r-----").orElseThrow());
+  }
+
+  private void seeInSync(String bootAndFlags) {
+    for (int i = 0; i < 5; i++) {
+      see(DB2, bootAndFlags + STANDBY);
+    }
   }
 
   private boolean mustServe(NodeName node) {
@@ -36,26 +42,33 @@ class SamplesTest {
 
   @Test
   void aStandbyThatLosesItsPrimaryMustServeOnceItHasQuorum() {
-    see(DB2, "first no " + LEFT);
+    see(DB2, "first alone,member " + LEFT);
     assertThat(mustServe(DB2)).isFalse();
-    see(DB2, "first yes " + LEFT);
+    see(DB2, "first quorate,member " + LEFT);
     assertThat(mustServe(DB2)).isTrue();
   }
 
   @Test
   void aStandbyWhosePeerWroteAloneIsStaleUntilItIsResynchronized() {
-    see(DB1, "first yes " + ALONE);
-    see(DB2, "first yes " + LEFT);
+    see(DB1, "first quorate,member " + ALONE);
+    see(DB2, "first quorate,member " + LEFT);
     assertThat(mustServe(DB2)).isFalse();
-    see(DB2, "first yes " + STANDBY);
+    seeInSync("first quorate,member ");
     assertThat(mustServe(DB2)).isTrue();
   }
 
   @Test
   void onlyAnOutdatedPeerIsProofAcrossABoot() {
-    see(DB2, "second yes " + LEFT);
-    see(DB1, "second yes cs:WFConnection ro:Secondary/Unknown ds:UpToDate/Outdated");
+    see(DB2, "second quorate,member " + LEFT);
+    see(DB1, "second quorate,member cs:WFConnection ro:Secondary/Unknown ds:UpToDate/Outdated");
     assertThat(List.of(mustServe(DB1), mustServe(DB2))).containsExactly(true, false);
+  }
+
+  @Test
+  void aReplicaThatWasInSyncOnlyBeforeItsNodeJoinedHasNoProof() {
+    seeInSync("second alone ");
+    see(DB2, "second quorate,member " + LEFT);
+    assertThat(mustServe(DB2)).isFalse();
   }
 
   @Test
@@ -66,10 +79,10 @@ class SamplesTest {
 
   @Test
   void aTakeoverIsNotTwoPrimariesUntilTheFormerOneIsSeenAgain() {
-    see(DB1, "first yes " + PRIMARY);
-    see(DB2, "first yes " + ALONE);
+    see(DB1, "first quorate,member " + PRIMARY);
+    see(DB2, "first quorate,member " + ALONE);
     assertThat(new Samples(all).hadTwoPrimaries()).isFalse();
-    see(DB1, "first no " + ALONE);
+    see(DB1, "first alone,member " + ALONE);
     assertThat(new Samples(all).hadTwoPrimaries()).isTrue();
   }
 }

@@ -63,6 +63,7 @@ record Cib(Members members, TimeLimits limits) {
     // Without quorum a stop would block: in DRBD's suspended I/O, or in GFS2's locks (Clusters from
     // Scratch, "Convert Storage to Active/Active"). The other side fences before it takes over.
     if (members.witness().isPresent()
+        || members.nodes().size() > 2
         || members.resources().stream().anyMatch(Layer.Drbd::isShared)) {
       options.addAll(List.of("no-quorum-policy", "freeze"));
     }
@@ -177,7 +178,8 @@ record Cib(Members members, TimeLimits limits) {
               "failback",
               "300",
               new Test(replica(resource), "eq", "uptodate"),
-              new Test("#uname", "eq", preferred.text())));
+              new Test("#uname", "eq", preferred.text()),
+              new Test(trouble(resource), "eq", "0")));
     }
     return all;
   }

@@ -114,7 +114,7 @@ record CorosyncConfig(Members members) {
 
   // Without a witness one of two may go on alone, but not begin alone: each would fence the other.
   // With one, where the two lose only each other, the heuristic gives its vote to the node with a
-  // DRBD primary (corosync-qdevice(8), ffsplit).
+  // DRBD primary, or with the newer replica after a reboot (corosync-qdevice(8), ffsplit).
   private String quorum() {
     return members
         .witness()
@@ -133,7 +133,7 @@ record CorosyncConfig(Members members) {
                   }
                   heuristics {
                     mode: sync
-                    exec_primary: /bin/grep -q Primary/ /proc/drbd
+                    exec_primary: /bin/grep -q -e Primary/ -e UpToDate/Outdated -e UpToDate/Inconsistent /proc/drbd
                   }
                 }
                 """

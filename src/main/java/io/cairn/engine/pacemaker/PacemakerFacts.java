@@ -233,6 +233,23 @@ record PacemakerFacts(Set<String> words, Optional<Xml> configuration, Optional<X
                         && "false".equals(resource.get("managed")));
   }
 
+  /** Whether a command of Cairn has asked for that mode, which then ends with the command. */
+  boolean hasLease() {
+    return configuration.stream()
+        .flatMap(all -> all.all("meta_attributes").stream())
+        .anyMatch(set -> set.attributes().getOrDefault("id", "").startsWith("hold-"));
+  }
+
+  /** Whether its configuration is known, and lacks watchdog fencing. */
+  boolean ignoresWatchdogs() {
+    return configuration.stream()
+        .anyMatch(
+            all ->
+                all.all("nvpair").stream()
+                    .noneMatch(
+                        pair -> "stonith-watchdog-timeout".equals(pair.attributes().get("name"))));
+  }
+
   private List<Xml> all(String tag) {
     return status.map(all -> all.all(tag)).orElse(List.of());
   }

@@ -3,6 +3,7 @@ package io.cairn.engine.pacemaker;
 import io.cairn.engine.Command;
 import io.cairn.engine.Context;
 import io.cairn.engine.Mark;
+import io.cairn.engine.NodeState;
 import io.cairn.engine.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
@@ -90,6 +91,17 @@ public final class PacemakerOperations {
         .filter(other -> seen(other, context).filter(PacemakerFacts::reachesWitness).isEmpty())
         .map(other -> other + " is not connected to the witness " + witness.get())
         .findFirst();
+  }
+
+  /** Whether that state lacks nothing but that its node is in standby. */
+  public static boolean isOnlyStandby(NodeState state) {
+    return state.detail().equals(PacemakerRules.IN_STANDBY);
+  }
+
+  /** Whether the node belongs to a cluster whose Pacemaker is in charge, and runs nowhere. */
+  public static boolean isDown(NodeName node, Context context) {
+    return running(context).isEmpty()
+        && seen(node, context).filter(PacemakerFacts::decides).isPresent();
   }
 
   /** Has Pacemaker give nothing to that node, or something again. */

@@ -7,12 +7,18 @@ import io.cairn.engine.NodeState;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** What keeps the nodes from deciding by themselves. */
 record PacemakerRules(Context context, Members members) {
+  private static final String STANDBY = "HA-18";
+
+  /** The detail of a node with no other trouble. */
+  static final String IN_STANDBY = "in standby (" + STANDBY + ")";
+
   List<Finding> all() {
     return members.nodes().stream().flatMap(node -> on(node).stream()).toList();
   }
@@ -40,6 +46,9 @@ record PacemakerRules(Context context, Members members) {
     for (Layer.Drbd resource : members.resources()) {
       seen.startFailure(resource).ifPresent(why -> findings.add(startFailed(node, resource, why)));
     }
+    if (seen.isAside(node)) {
+      findings.add(standby(node));
+    }
     // one tells for all
     boolean isFirst =
         members.nodes().stream()
@@ -54,21 +63,48 @@ record PacemakerRules(Context context, Members members) {
     new Restarts(context, members).refusal().ifPresent(findings::add);
     members.nodes().forEach(other -> findings.addAll(about(other, node, seen)));
     if (seen.isHeld()) {
+      findings.add(seen.hasLease() ? held(node) : leftUnmanaged(node));
+    }
+    if (members.haveWatchdogs() && seen.ignoresWatchdogs()) {
       findings.add(
-          Finding.note("HA-03", "Resources are in maintenance mode")
+          Finding.warning("HA-19", "Pacemaker does not count on the watchdogs")
               .at(node.text())
-              .saw("Pacemaker neither monitors nor moves them", "managed resources")
+              .saw("no stonith-watchdog-timeout", "watchdog fencing")
               .because(
-                  "Cairn is changing something, or has just done so. Nodes are still fenced.",
-                  "It ends with that command, and within three minutes of a crash. If it stays, on "
-                      + node
-                      + ":\n  sh "
-                      + Scripts.HOLD
-                      + " go-on"));
+                  "A node that is lost without a BMC that answers cannot be fenced.",
+                  "cairn apply sets it, as its last step."));
     }
     findings.addAll(new OutageRules(context, members, node, seen).all());
     seen.failures().forEach(failure -> findings.add(failed(failure, seen.isGivenUp(failure))));
     return findings;
+  }
+
+  private static Finding held(NodeName node) {
+    return Finding.note("HA-03", "Resources are in maintenance mode")
+        .at(node.text())
+        .saw("Pacemaker neither monitors nor moves them", "managed resources")
+        .because(
+            "Cairn is changing something, or has just done so. Nodes are still fenced.",
+            "It ends with that command, and within three minutes of a crash. If it stays, on %s:\n  sh %s go-on"
+                .formatted(node, Scripts.HOLD));
+  }
+
+  private static Finding leftUnmanaged(NodeName node) {
+    return Finding.warning("HA-20", "Pacemaker does not manage a resource")
+        .at(node.text())
+        .saw("maintenance mode that does not end by a lease", "managed resources")
+        .because(
+            "Nothing is monitored, and nothing fails over.",
+            "If you have set it, end it. If an interrupted 'cairn apply' has left it, run that again.");
+  }
+
+  private static Finding standby(NodeName node) {
+    return Finding.warning(STANDBY, "A node is in standby")
+        .at(node.text())
+        .saw("Pacemaker gives it no resource", "a node that can take over")
+        .because(
+            "When its peer fails now, nothing takes over.",
+            "When the work on it is done:\n  cairn maintain " + node + " --done");
   }
 
   /** What one node sees of another, or of itself. */
@@ -86,8 +122,8 @@ record PacemakerRules(Context context, Members members) {
                       + node
                       + ":\n  corosync-cfgtool -s"));
     }
-    // in maintenance mode nothing takes over anyway
-    if (seen.sees(other) && !seen.isHeld()) {
+    // a lease ends within minutes, and its probes make the node attributes come and go
+    if (seen.sees(other) && !(seen.isHeld() && seen.hasLease())) {
       members.resources().stream()
           .filter(resource -> members.cluster().nodesOf(resource).contains(other))
           // without its peer a replica is a matter of OutageRules
@@ -233,38 +269,37 @@ record PacemakerRules(Context context, Members members) {
                         + device.id()));
   }
 
-  /** The first warning, for the line of the node. */
-  private static String first(List<Finding> findings) {
+  /** The first finding that makes the node less than healthy. With softdog it is as declared. */
+  private static Optional<Finding> trouble(List<Finding> findings) {
     return findings.stream()
         .filter(finding -> finding.severity() != Finding.Severity.NOTE)
-        .map(finding -> " (" + finding.code() + ")")
-        .findFirst()
-        .orElse("");
+        .filter(finding -> !finding.code().equals(QuorumRules.SOFTDOG))
+        .min(Comparator.comparing(finding -> finding.code().equals(STANDBY)));
   }
 
   List<NodeState> states() {
-    List<NodeState> states = new ArrayList<>();
-    for (NodeName node : members.nodes()) {
-      seen(node)
-          .ifPresent(
-              seen -> {
-                List<Finding> findings = on(node);
-                String others =
-                    members.nodes().stream()
-                        .filter(seen::sees)
-                        .map(NodeName::text)
-                        .collect(Collectors.joining(", "));
-                states.add(
-                    new NodeState(
-                        node,
-                        "pacemaker",
-                        findings.stream().allMatch(f -> f.severity() == Finding.Severity.NOTE)
-                            ? Health.OK
-                            : Health.DEGRADED,
-                        seen.isUp() ? "sees " + others + first(findings) : "does not run",
-                        findings));
-              });
-    }
-    return states;
+    return members.nodes().stream()
+        .flatMap(node -> seen(node).map(seen -> state(node, seen)).stream())
+        .toList();
+  }
+
+  private NodeState state(NodeName node, PacemakerFacts seen) {
+    List<Finding> findings = on(node);
+    Optional<String> trouble = trouble(findings).map(Finding::code);
+    String sees =
+        members.nodes().stream()
+            .filter(seen::sees)
+            .map(NodeName::text)
+            .collect(Collectors.joining(", ", "sees ", ""));
+    String detail =
+        trouble
+            .map(code -> code.equals(STANDBY) ? IN_STANDBY : sees + " (" + code + ")")
+            .orElse(sees);
+    return new NodeState(
+        node,
+        "pacemaker",
+        trouble.isEmpty() ? Health.OK : Health.DEGRADED,
+        seen.isUp() ? detail : "does not run",
+        findings);
   }
 }

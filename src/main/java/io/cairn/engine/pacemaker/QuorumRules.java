@@ -7,6 +7,8 @@ import java.util.List;
 
 /** What one running node reports about its witness, its watchdog and its Corosync links. */
 record QuorumRules(Members members, NodeName node, PacemakerFacts seen) {
+  static final String SOFTDOG = "HA-11";
+
   List<Finding> all() {
     List<Finding> findings = new ArrayList<>();
     members
@@ -38,7 +40,7 @@ record QuorumRules(Members members, NodeName node, PacemakerFacts seen) {
   }
 
   private Finding softdog() {
-    return Finding.warning("HA-11", "The watchdog is only software")
+    return Finding.warning(SOFTDOG, "The watchdog is only software")
         .at(node.text())
         .saw("softdog", "a hardware watchdog")
         .because(

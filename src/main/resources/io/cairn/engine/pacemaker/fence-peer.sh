@@ -30,7 +30,17 @@ look_at_peer() {
 # The peer may have been cut off a moment ago. The second write returns only once Corosync has settled on a membership,
 # which Pacemaker's view may lag behind; if the peer is in that, it has received the first one.
 peer_knows_its_ban() {
-  ban_peer && sleep "$settled" && ban_peer || return 1
+  ban_peer || return 1
+  # DRBD does not end the handler when the peer reconnects (drbd_receiver.c, conn_disconnect)
+  left=$settled
+  while [ "$left" -gt 0 ]; do
+    sleep 1
+    left=$((left - 1))
+    read_state
+    ! is_connected || return 1
+    [ $((left % 5)) != 4 ] || { look_at_peer; [ "$seen" != offline ] || return 1; }
+  done
+  ban_peer || return 1
   case "$(corosync-quorumtool -s 2> /dev/null | tr -s ' \n' '  ') " in
     *' Quorate: Yes '*' Membership information '*" $peer "*) ;;
     *) return 1 ;;

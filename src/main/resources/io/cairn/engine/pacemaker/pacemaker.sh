@@ -74,7 +74,7 @@ reprobe() {
 await_dc() {
   tries=0
   while [ $tries -lt 20 ] && [ -n "$(held)" ]; do
-    ! crm_mon --one-shot --output-as=xml | grep -q "<current_dc .* name=\"$(uname -n)\"" || return 0
+    crm_mon --one-shot --output-as=xml | grep '<current_dc present="true"' | grep -q -v " name=\"$(uname -n)\"" || return 0
     tries=$((tries + 1))
     sleep 3
   done

@@ -150,7 +150,11 @@ start() {
   # bounded, for a unit in a restart loop keeps the job open
   timeout 30 systemctl start -- "$target"
   while examine; [ -z "$failed" ] && [ -n "$pending" ]; do sleep 1; done
-  [ -z "$failed" ] || is_blocked_by_space || { echo "$last_words" > "$start_failure"; give_up; return 1; }
+  if [ -n "$failed" ] && ! is_blocked_by_space; then
+    [ "$(systemctl is-system-running)" = stopping ] || echo "$last_words" > "$start_failure"
+    give_up
+    return 1
+  fi
 }
 
 # A process with an open file must not get the node fenced, which is what a failed stop does. Where the kernel holds the

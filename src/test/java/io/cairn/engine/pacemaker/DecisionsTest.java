@@ -131,12 +131,18 @@ class DecisionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, uptodate, on a", "true, remote, on b", "false, uptodate, on b"})
-  void failbackWaitsForTheResync(boolean failback, String replica, String where) throws Exception {
+  @CsvSource({
+    "true, uptodate, 0, on a",
+    "true, uptodate, 4, on b",
+    "true, remote, 1, on b",
+    "false, uptodate, 0, on b"
+  })
+  void failbackWaitsForTheResyncAndTheClientNetwork(
+      boolean failback, String replica, int trouble, String where) throws Exception {
     String text = text(new String[] {"a", "b"}, new String[] {"r0=a b"});
     Members members = new Members(parsed(text + "failback: " + failback + "\n"));
-    assertThat(after(members, "a:cairn-replica-r0=unusable", "a:cairn-replica-r0=" + replica))
-        .isEqualTo(where);
+    String back = "a:cairn-replica-r0=%s a:cairn-trouble-r0=%d".formatted(replica, trouble);
+    assertThat(after(members, "a:cairn-replica-r0=unusable", back)).isEqualTo(where);
   }
 
   /**

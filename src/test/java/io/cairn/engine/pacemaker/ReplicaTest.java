@@ -121,8 +121,19 @@ class ReplicaTest {
         "printf 'Nodes: 2\\nQuorate:   %s\\n\\nQuorum: 2\\nMembership information\\n 1 1 a (local)\\n %s\\n'"
             .formatted(quorate, member));
     // the handler's pause ends with DRBD taken down, and so does the handler
-    node.program("sleep", "[ $1 = 0 ] || : > proc/drbd");
+    node.program("sleep", ": > proc/drbd");
     assertThat(promotion()).isEqualTo(exit);
+  }
+
+  /** The peer may be the primary by then. */
+  @Test
+  void aPeerThatReconnectsWhileTheHandlerWaitsIsNotBannedAgain() throws Exception {
+    node.drbd(FROZEN);
+    node.write("usr/local/lib/cairn/cluster.sh", "settled=108\n");
+    node.program("crm_mon", crmMon(true, "online=\"true\" unclean=\"false\""));
+    node.program("sleep", "echo ' 7: " + IN_SYNC + "' > proc/drbd");
+    assertThat(promotion()).isEqualTo(1);
+    assertThat(node.calls()).containsOnlyOnce(BAN);
   }
 
   @Test

@@ -1,0 +1,66 @@
+package io.cairn.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.Finding;
+import io.cairn.graph.LayerName;
+import io.cairn.graph.NodeName;
+import io.cairn.operate.Move;
+import io.cairn.view.Status;
+import io.cairn.view.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A cluster is healthy only if it would fail over: a recorded one, with one line changed. */
+class TakeoverReadinessTest {
+  private static final Path HEALTHY = Path.of("src/test/resources/cases/plan/automatic/witness");
+  private static final String DB2 = "(<node name=\"db2\" id=\"2\" online=\"true\" standby=\")false";
+
+  private final Path folder;
+
+  TakeoverReadinessTest(@TempDir Path folder) {
+    this.folder = folder;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "HA-17, false, (?m)^\\| decides$, '| decides\n| start-failed r0 postgresql.service does not run'",
+    "HA-18, false, " + DB2 + ", $1true",
+    "HA-19, false, name=\"stonith-watchdog-timeout\", name=\"other\"",
+    "HA-20, false, (<resource id=\"cairn-r0\" .* managed=\")true, $1false",
+    "HA-11, true, watchdog i6300ESB timer, watchdog Software Watchdog"
+  })
+  void isTold(String code, boolean isHealthy, String seen, String instead) throws IOException {
+    Status status = Status.of(context(seen, instead));
+    assertThat(status.findings()).extracting(Finding::code).contains(code);
+    assertThat(Verdict.of(status).isHealthy()).isEqualTo(isHealthy);
+  }
+
+  @Test
+  void nothingIsMovedToANodeInStandby() throws IOException {
+    Context context = context(DB2, "$1true");
+    assertThat(
+            Move.plan(context, context.cluster().layer(new LayerName("r0")), new NodeName("db2")))
+        .isEqualTo(
+            new Move.Prospect.Impossible(
+                "db2 is in standby: Pacemaker would stop the resource there.",
+                "When the work on it is done: cairn maintain db2 --done"));
+  }
+
+  private Context context(String seen, String instead) throws IOException {
+    Files.createDirectory(folder.resolve("facts"));
+    for (String file :
+        List.of("cluster.yaml", "facts/arbiter.txt", "facts/db1.txt", "facts/db2.txt")) {
+      String text = Files.readString(HEALTHY.resolve(file));
+      Files.writeString(folder.resolve(file), text.replaceAll(seen, instead));
+    }
+    return PlanCasesTest.context(folder);
+  }
+}
