@@ -149,7 +149,8 @@ record Injection(Drill drill) {
     return drill.cluster().network(ip.network());
   }
 
-  // fallocate(1) writes no data: nothing is replicated, and a thin pool does not fill
+  // fallocate(1) writes no data: nothing is replicated, and a thin pool does not fill.
+  // By noclobber it follows no link that the owner of the directory has put there.
   private String fill() {
     Function<Layer.FileSystem, String> file =
         each -> Shell.quote(each.mount() + "/.cairn-drill-full");
@@ -157,7 +158,7 @@ record Injection(Drill drill) {
         each(
             drill.fileSystems(),
             each ->
-                "fallocate --length $(($(stat --file-system --format='%%a * %%S' %s))) %s"
+                "rm -f %2$s; (set -C; fallocate --length $(($(stat --file-system --format='%%a * %%S' %1$s))) /dev/fd/3 3> %2$s)"
                     .formatted(Shell.quote(each.mount()), file.apply(each))),
         each(drill.fileSystems(), each -> "rm -f " + file.apply(each)));
   }

@@ -33,17 +33,18 @@ final class Writer implements AutoCloseable {
                 host ->
                     new Poller(
                         host,
-                        round -> script(host.node(), round, pause),
+                        round -> script(on, host.node(), round, pause),
                         record -> take(host, record)))
             .toList();
   }
 
   /**
    * Shell that begins the files anew, on the file system and never below it. They have to be there
-   * after a power cut, and an fsync of one file need not save another one beside it (fsync(2)).
+   * after a power cut, and an fsync of one file need not save another one beside it (fsync(2)). The
+   * directory may belong to a service's user, so no link in it is followed.
    */
   static String begin(Layer.FileSystem on, List<NodeName> nodes) {
-    return "mountpoint --quiet -- %1$s && for each in %2$s; do : > \"$each\"; done && sync --file-system -- %1$s"
+    return "mountpoint --quiet -- %1$s && for each in %2$s; do rm -f -- \"$each\" && dd if=/dev/null of=\"$each\" conv=excl status=none || exit; done && sync --file-system -- %1$s"
         .formatted(Shell.quote(on.mount()), paths(on, nodes));
   }
 
@@ -69,10 +70,10 @@ final class Writer implements AutoCloseable {
 
   // the file is there only where the file system is; a program for each record keeps nothing open
   // that would be in the way of its end
-  private String script(NodeName node, int round, Duration pause) {
+  static String script(Layer.FileSystem on, NodeName node, int round, Duration pause) {
     return """
         for n in 1 2 3 4 5 6 7 8 9 10; do
-          if [ -e %2$s ] && echo "%1$s$n" | dd of=%2$s oflag=append conv=notrunc,nocreat,fsync status=none 2> /dev/null; then
+          if [ -e %2$s ] && echo "%1$s$n" | dd of=%2$s oflag=append,nofollow conv=notrunc,nocreat,fsync status=none 2> /dev/null; then
             progress "%1$s$n"
             sleep %3$s
           else
