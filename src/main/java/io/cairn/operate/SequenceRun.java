@@ -88,9 +88,9 @@ public final class SequenceRun implements AutoCloseable {
   /** At the first thing that is wrong it stops, and leaves the lab as it is then. */
   public SequenceResult follow(Sequence sequence) {
     Optional<String> wrong =
-        await(limit, () -> isServed() && nodes.stream().allMatch(samples()::isSettled))
+        await(Duration.ofMinutes(2), () -> isServed() && nodes.stream().allMatch(samples()::isSettled))
             ? Optional.empty()
-            : Optional.of("The service did not answer before the first event.");
+            : Optional.of("No answer before the first event: does each service listen on its floating IP?");
     for (int done = 1; done <= sequence.events().size() && wrong.isEmpty(); done++) {
       wrong = happen(sequence, done);
     }

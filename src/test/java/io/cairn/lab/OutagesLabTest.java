@@ -42,7 +42,7 @@ class OutagesLabTest {
     program.cairn("lab", "up").exits(0);
     program.on("db1", LISTEN).exits(0);
     program.on("db2", LISTEN).exits(0);
-    program.on("db1", "systemctl restart 'postgresql@*-main'").exits(0);
+    program.on("db1", "systemctl restart 'postgresql@*-main.service'").exits(0);
     sql("db1", "create table t (n int)");
     program.awaitHealthy("ha");
     program.cairn("lab", "save", "healthy").exits(0);
