@@ -105,7 +105,7 @@ record BackupFacts(
     return text("unproven:" + layer);
   }
 
-  /** Whether that was for want of room alone, in the words of {@link Restoring}. */
+  /** Whether that was for want of room alone, in the words of the script. */
   boolean lacksRoom(LayerName layer) {
     return unproven(layer).filter(why -> why.startsWith("no room")).isPresent();
   }

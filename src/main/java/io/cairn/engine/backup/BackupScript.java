@@ -1,120 +1,32 @@
 package io.cairn.engine.backup;
 
 import io.cairn.engine.ManagedFile;
+import io.cairn.engine.Shell;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The script on the nodes that makes backups with restic(1), and asks and restores them. It needs
- * neither Cairn nor its machine.
+ * The script on the nodes that makes, lists and restores backups with restic(1). It needs neither
+ * Cairn nor its machine.
  */
 final class BackupScript {
   static final String PATH = "/usr/local/lib/cairn/backup.sh";
+
+  static final String TEXT =
+      Stream.of("repository.sh", "backup.sh", "restore.sh", "main.sh")
+          .map(BackupScript::part)
+          .collect(Collectors.joining());
 
   private BackupScript() {}
 
   /** Checked by the shell before it is put in place. */
   static ManagedFile file() {
-    return ManagedFile.whole(PATH, PLACE + Making.SHELL + Restoring.SHELL + VERBS)
-        .checkedBy("sh", "-n", ManagedFile.CANDIDATE);
+    return ManagedFile.whole(PATH, TEXT).checkedBy("sh", "-n", ManagedFile.CANDIDATE);
   }
 
-  private static final String PLACE =
-      """
-      # sh backup.sh due LAYER FROM              makes the day's backup, where there is none yet, and tries one out each week
-      # sh backup.sh run LAYER FROM              makes one now
-      # sh backup.sh verify LAYER FROM           restores the last one aside, starts what is in it, and takes it away again
-      # sh backup.sh list                        prints all of the cluster, as restic's JSON
-      # sh backup.sh restore LAYER ID TO [PATH]  puts a backup, or what lies below PATH in it, into the new folder TO
-      # sh backup.sh fetch LAYER ID MOUNT [PATH] puts it into the file system, aside
-      # sh backup.sh swap LAYER MOUNT [PATH]     has what was fetched take the place of what is there, which is kept
-      # sh backup.sh find LAYER ID DEVICE        succeeds where there is one that the device can take
-      # sh backup.sh write LAYER ID DEVICE       writes it over what is on the device
-      # sh backup.sh forget LAYER ID             deletes that backup
-      # sh backup.sh adopt                       takes the password of backups that are there from the standard input
-      # sh backup.sh bucket                      takes the access key of the bucket, ID:SECRET, from the standard input
-      # FROM is a mount point, or a device. Run by cairn-backup-LAYER.service, and by Cairn.
-      set -eu
-      export LC_ALL=C HOME=/root LVM_SUPPRESS_FD_WARNINGS=1
-      trap 'exit 1' HUP INT TERM
-      home=/var/lib/cairn/backup access=$home/bucket
-      cluster='' to='' at='' keep=''
-      about() { :; }
-      . "$home/settings"
-      export RESTIC_REPOSITORY="$to" RESTIC_PASSWORD_FILE="$home/password" RESTIC_CACHE_DIR=/var/cache/cairn/restic
-      export RESTIC_PROGRESS_FPS=0.2
-      verb=$1
-
-      progress() { ( printf '%s\\n' "$*" >&3 ) 2> /dev/null || printf '%s\\n' "$*"; }
-
-      login="-i $home/key -o BatchMode=yes -o ConnectTimeout=30 -o ServerAliveInterval=15 -o StrictHostKeyChecking=accept-new -o UserKnownHostsFile=$home/known_hosts"
-      account=${to#sftp:}
-      folder=${account#*:}
-      account=${account%%:*}
-
-      at_once() {
-        case $to in
-          sftp:*) restic -o "sftp.command=ssh $login $account -s sftp" "$@" ;;
-          s3:*)
-            [ -s "$access" ] || { echo 'it has no access key for the bucket: cairn backup bucket' >&2; return 1; }
-            AWS_ACCESS_KEY_ID=$(cut -d : -f 1 "$access") AWS_SECRET_ACCESS_KEY=$(cut -d : -f 2- "$access") \\
-              restic "$@" ;;
-          *)
-            # a folder whose server is away would be one of the node's own system disk
-            [ "$(stat --format=%d -- "$to" 2> /dev/null || echo none)" != "$(stat --format=%d /)" ] &&
-              [ -d "$to" ] || { echo "nothing is mounted at $to" >&2; return 1; }
-            restic "$@" ;;
-        esac
-      }
-      # Deleting needs the place for itself, and all layers begin in the same minute. restic waits for a lock only from 0.16 on.
-      at_place() (
-        waited=0
-        while true; do
-          status=0
-          { wrong=$(at_once "$@" 2>&1 >&9 9>&-) || status=$?; } 9>&1
-          case $status:$wrong in [!0]*'already locked'*) [ $waited -lt 12 ] || break ;; *) break ;; esac
-          [ $waited != 0 ] || progress 'waiting for another backup to let go of the place' >&2
-          waited=$((waited + 1)); sleep 10
-        done
-        [ -z "$wrong" ] || printf '%s\\n' "$wrong" >&2
-        exit $status
-      )
-      # The same with the backups of one layer.
-      of_layer() { command=$1; shift; at_place "$command" --host "$cluster" --tag "$tag" "$@"; }
-      """;
-
-  private static final String VERBS =
-      """
-
-      layer=${2-} tag=${2-} run=/run/cairn/backup
-      without='' before='' trial='' untried=''
-      # shellcheck disable=SC2016
-      hold='[ ! -d "$1" ] || fsfreeze --freeze "$1"' go_on='[ ! -d "$1" ] || fsfreeze --unfreeze "$1"'
-      about "$layer"
-      mkdir -p "$run" "$RESTIC_CACHE_DIR"
-      case $verb in
-        due | run | verify)
-          from=$3
-          if [ -z "${CAIRN_APART-}" ]; then
-            flock --nonblock "$run/$layer.lock" true ||
-              progress "another backup of $layer is being made: waiting for its end"
-            CAIRN_APART=yes exec flock --close "$run/$layer.lock" \\
-              unshare --mount --propagation private -- sh "$0" "$@"
-          fi
-          [ -b "$from" ] || mountpoint --quiet -- "$from" || fail "nothing is mounted at $from"
-          case $verb in
-            due) back_up; [ -n "$untried" ] || verify_again ;;
-            run) back_up ;;
-            verify) verify ;;
-          esac ;;
-        list) at_place snapshots --json --host "$cluster" ;;
-        restore) id=$3 target=$4 path=${5-}; restore ;;
-        fetch) id=$3 mount=$4 path=${5-}; fetch ;;
-        swap) mount=$3 path=${4-}; swap ;;
-        find) id=$3 device=$4; find_image ;;
-        write) id=$3 device=$4; write ;;
-        forget) at_place unlock; at_place forget "$3"; look ;;
-        adopt) adopt ;;
-        bucket) enter_bucket ;;
-        *) echo "$0: $verb is nothing that it does" >&2; exit 2 ;;
-      esac
-      """;
+  /** Without its first two lines, which are there for ShellCheck. */
+  static String part(String resource) {
+    return Shell.resource(BackupScript.class, resource)
+        .replaceFirst("#!/bin/sh\n# shellcheck .*\n", "");
+  }
 }

@@ -57,7 +57,8 @@ class ThinningTest {
         date() { echo "$day"; }
         at_once() { echo "$1" >> asked; "$works"; }
         """;
-    ProcessBuilder shell = new ProcessBuilder("sh", "-euc", Making.SHELL + around + story);
+    ProcessBuilder shell =
+        new ProcessBuilder("sh", "-euc", BackupScript.part("backup.sh") + around + story);
     assertThat(shell.directory(folder.toFile()).start().waitFor()).isZero();
     return folder.resolve("asked");
   }

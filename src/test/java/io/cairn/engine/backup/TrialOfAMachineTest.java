@@ -53,7 +53,8 @@ class TrialOfAMachineTest {
         room_at() { echo "$room"; }
         of_layer() { echo "$*" >> asked; printf disk; }
         """;
-    ProcessBuilder shell = new ProcessBuilder("sh", "-euc", Restoring.SHELL + around + story);
+    ProcessBuilder shell =
+        new ProcessBuilder("sh", "-euc", BackupScript.part("restore.sh") + around + story);
     assertThat(shell.directory(folder.toFile()).start().waitFor()).isZero();
   }
 }

@@ -1,0 +1,35 @@
+#!/bin/sh
+# shellcheck disable=SC2034,SC2154 # a part of backup.sh, which is also checked as a whole
+
+layer=${2-} tag=${2-} run=/run/cairn/backup
+without='' before='' trial='' untried=''
+# shellcheck disable=SC2016
+hold='[ ! -d "$1" ] || fsfreeze --freeze "$1"' go_on='[ ! -d "$1" ] || fsfreeze --unfreeze "$1"'
+about "$layer"
+mkdir -p "$run" "$RESTIC_CACHE_DIR"
+case $verb in
+  due | run | verify)
+    from=$3
+    if [ -z "${CAIRN_APART-}" ]; then
+      flock --nonblock "$run/$layer.lock" true ||
+        progress "another backup of $layer is being made: waiting for its end"
+      CAIRN_APART=yes exec flock --close "$run/$layer.lock" \
+        unshare --mount --propagation private -- sh "$0" "$@"
+    fi
+    [ -b "$from" ] || mountpoint --quiet -- "$from" || fail "nothing is mounted at $from"
+    case $verb in
+      due) back_up; [ -n "$untried" ] || verify_again ;;
+      run) back_up ;;
+      verify) verify ;;
+    esac ;;
+  list) at_place snapshots --json --host "$cluster" ;;
+  restore) id=$3 target=$4 path=${5-}; restore ;;
+  fetch) id=$3 mount=$4 path=${5-}; fetch ;;
+  swap) mount=$3 path=${4-}; swap ;;
+  find) id=$3 device=$4; find_image ;;
+  write) id=$3 device=$4; write ;;
+  forget) at_place unlock; at_place forget "$3"; look ;;
+  adopt) adopt ;;
+  bucket) enter_bucket ;;
+  *) echo "$0: $verb is nothing that it does" >&2; exit 2 ;;
+esac
