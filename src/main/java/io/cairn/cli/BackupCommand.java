@@ -80,9 +80,7 @@ final class BackupCommand {
       @Option(names = "--json", description = "the backups, as JSON") boolean json) {
     try (Session session = Session.reading(options)) {
       declared(session);
-      List<BackupCopy> all =
-          BackupOperations.copies(ask(session, BackupOperations.LIST))
-              .orElseThrow(() -> new Trouble("What restic said is no list of backups."));
+      List<BackupCopy> all = copies(session);
       List<BackupCopy> wanted =
           layer == null
               ? all
@@ -93,11 +91,12 @@ final class BackupCommand {
         wanted.forEach(
             copy ->
                 System.out.printf(
-                    "%-16s %s  %s%s%n",
+                    "%-16s %s  %s%s%s%n",
                     copy.layer(),
                     copy.id(),
                     copy.begun(),
-                    copy.node().map(node -> "  of " + node).orElse("")));
+                    copy.node().map(node -> "  of " + node).orElse(""),
+                    copy.isComplete() ? "" : "  incomplete"));
       }
       return Exit.OK;
     }
@@ -207,6 +206,11 @@ final class BackupCommand {
         case Outcome.Lost(var why) -> throw new Trouble(node + " does not answer: " + why);
       }
     }
+  }
+
+  static List<BackupCopy> copies(Session session) {
+    return BackupOperations.copies(ask(session, BackupOperations.LIST))
+        .orElseThrow(() -> new Trouble("What restic said is no list of backups."));
   }
 
   static Backup declared(Session session) {

@@ -10,5 +10,7 @@ import java.util.Optional;
  * @param id by which restic(1) knows it there
  * @param begun the moment that it is of
  * @param node whose data it is, where several nodes have the layer each for itself
+ * @param isComplete false where files, a subvolume or the end of an image are missing
  */
-public record BackupCopy(LayerName layer, String id, Instant begun, Optional<String> node) {}
+public record BackupCopy(
+    LayerName layer, String id, Instant begun, Optional<String> node, boolean isComplete) {}

@@ -20,6 +20,7 @@ public final class BackupJson {
                             .put("layer", copy.layer().text())
                             .put("id", copy.id())
                             .put("begun", copy.begun().toString())
-                            .put("node", copy.node().orElse(null)))));
+                            .put("node", copy.node().orElse(null))
+                            .put("complete", copy.isComplete()))));
   }
 }

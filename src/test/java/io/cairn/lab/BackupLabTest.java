@@ -65,7 +65,7 @@ class BackupLabTest {
     program.cairn("backup", "run", "--lab").exits(0);
     assertThat(program.cairn("status", "--lab").exits(0).text()).doesNotContain("BACKUP-01");
     program.on("db1", "! lvs --noheadings -o lv_name | grep backup").exits(0);
-    program.on("db1", "[ ! -e /srv/web/.cairn-backup ]").exits(0);
+    program.on("db1", "[ ! -e /srv/web/.cairn/backup ]").exits(0);
 
     aServiceIsStartedWithWhatComesBack(program);
 

@@ -39,7 +39,7 @@ record BackupFacts(
           [ ! -s bucket ] || echo 'bucket yes'
           date '+now %s'
           [ ! -e password ] || stat --format='since %Y' password
-          for file in *.last *.error *.proven *.unproven *.ahead; do
+          for file in *.last *.error *.proven *.unproven *.ahead *.source *.unpruned; do
             [ ! -e "$file" ] || echo "${file##*.}:${file%.*} $(cat "$file")"
           done
           for link in /etc/systemd/system/*.wants/cairn-backup-*.timer; do
@@ -113,6 +113,26 @@ record BackupFacts(
   /** Whether it is a machine whose backup was read, but not started. */
   boolean isOnlyRead(LayerName layer) {
     return unproven(layer).filter(why -> why.startsWith("no room to start")).isPresent();
+  }
+
+  /** Something that the script has noted, and when. */
+  record Noted(Instant at, String text) {}
+
+  /** What the last complete backup from this node was read from. */
+  Optional<Noted> source(LayerName layer) {
+    return noted("source:" + layer);
+  }
+
+  /** Since when old backups could not be deleted, and why not the last time. */
+  Optional<Noted> unpruned(LayerName layer) {
+    return noted("unpruned:" + layer);
+  }
+
+  private Optional<Noted> noted(String word) {
+    return text(word)
+        .map(text -> text.split(" ", 2))
+        .filter(parts -> parts.length == 2)
+        .flatMap(parts -> instant(parts[0]).map(at -> new Noted(at, parts[1])));
   }
 
   /** The time of a backup of it that is from the future. */

@@ -22,13 +22,18 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** What a person asks for, beside what the timers do. */
 public final class BackupOperations {
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** With an ID, the tag of the snapshot that marks that backup; see {@code repository.sh}. */
+  private static final String INCOMPLETE = "_incomplete:";
 
   private BackupOperations() {}
 
@@ -142,11 +147,11 @@ public final class BackupOperations {
         .build();
   }
 
-  /** Sees that there is a backup that the layer's device can take. */
+  /** Reads the backup to its end, and checks that it fits on the layer's device. */
   public static Step find(Layer layer, NodeName node, String id, Context context) {
     String device = new Item(layer).source(node, context);
     return Step.layer(layer.name(), "find-backup", node)
-        .says("See that there is a backup for " + device, "it was asked for")
+        .says("Read the backup for " + device + " to its end", "it was asked for")
         .runs(script("find", layer.name().text(), id, device))
         .build();
   }
@@ -204,7 +209,10 @@ public final class BackupOperations {
   public static Optional<List<BackupCopy>> copies(String text) {
     try {
       List<BackupCopy> copies = new ArrayList<>();
-      for (JsonNode each : JSON.readTree(text)) {
+      JsonNode snapshots = JSON.readTree(text);
+      Set<String> firstTags = new HashSet<>();
+      snapshots.forEach(each -> firstTags.add(each.path("tags").path(0).asText()));
+      for (JsonNode each : snapshots) {
         String layer = each.path("tags").path(0).asText();
         if (LayerName.isValid(layer)) {
           copies.add(
@@ -212,7 +220,8 @@ public final class BackupOperations {
                   new LayerName(layer),
                   each.path("short_id").asText(),
                   Instant.parse(each.path("time").asText()),
-                  Optional.of(each.path("tags").path(1).asText()).filter(node -> !node.isEmpty())));
+                  Optional.of(each.path("tags").path(1).asText()).filter(node -> !node.isEmpty()),
+                  !firstTags.contains(INCOMPLETE + each.path("short_id").asText())));
         }
       }
       copies.sort(Comparator.comparing(BackupCopy::begun));

@@ -28,6 +28,12 @@ record BackupRules(Context context, Backup backup) {
   /** Likewise, of the weekly trials. */
   private static final Duration UNTRIED = Duration.ofDays(15);
 
+  /** A lock of another backup ends within hours, and the timer tries again each half hour. */
+  private static final Duration UNPRUNED = Duration.ofDays(3);
+
+  /** What begins {@link BackupFacts#source} where there was no snapshot, before the reason. */
+  private static final String LIVE = "live: ";
+
   List<Finding> all() {
     return context.cluster().nodes().keySet().stream().flatMap(node -> on(node).stream()).toList();
   }
@@ -53,6 +59,8 @@ record BackupRules(Context context, Backup backup) {
     return Stream.of(
             made(item, node, seen),
             proved(item, node, seen),
+            readLive(item, node),
+            seen.unpruned(item.name()).map(since -> unpruned(item, node, since, seen)),
             seen.ahead(item.name()).map(at -> ahead(item, node, at)))
         .flatMap(Optional::stream);
   }
@@ -107,12 +115,50 @@ record BackupRules(Context context, Backup backup) {
   /** Of all nodes that have had the same data, for it may have been on another one. */
   private Optional<Instant> latest(
       Item item, NodeName node, BiFunction<BackupFacts, LayerName, Optional<Instant>> when) {
+    return withSameData(item, node)
+        .flatMap(seen -> when.apply(seen, item.name()).stream())
+        .max(Comparator.naturalOrder());
+  }
+
+  private Stream<BackupFacts> withSameData(Item item, NodeName node) {
     return (item.isOnEach(context.cluster())
             ? Stream.of(node)
             : context.cluster().nodesOf(item.layer()).stream())
         .flatMap(each -> context.facts(each).stream())
-        .flatMap(facts -> when.apply(BackupFacts.of(facts), item.name()).stream())
-        .max(Comparator.naturalOrder());
+        .map(BackupFacts::of);
+  }
+
+  /** Where there never is a snapshot, BACKUP-03 says so. */
+  private Optional<Finding> readLive(Item item, NodeName node) {
+    return withSameData(item, node)
+        .flatMap(seen -> seen.source(item.name()).stream())
+        .max(Comparator.comparing(BackupFacts.Noted::at))
+        .map(BackupFacts.Noted::text)
+        .filter(source -> source.startsWith(LIVE) && hasSnapshots(item.layer(), context.cluster()))
+        .map(source -> live(item, node, source.substring(LIVE.length())));
+  }
+
+  private static Finding live(Item item, NodeName node, String why) {
+    return Finding.warning("BACKUP-07", "Last backup made without a snapshot")
+        .at(node + ": " + item.name())
+        .saw(why, "a snapshot to read from")
+        .because(
+            "The data was read while it changed: a database or a VM may not start from that backup.",
+            "Free a fifth of the volume's size in its volume group, or bring the thin pool below 90 %."
+                + " Then: cairn backup run "
+                + item.name());
+  }
+
+  private static Finding unpruned(
+      Item item, NodeName node, BackupFacts.Noted since, BackupFacts seen) {
+    return (seen.isOlder(since.at(), UNPRUNED)
+            ? Finding.warning("BACKUP-08", "Old backups not deleted")
+            : Finding.note("BACKUP-08", "Old backups not deleted"))
+        .at(node + ": " + item.name())
+        .saw("since " + since.at() + ": " + since.text(), "old backups deleted as 'keep' says")
+        .because(
+            "The repository grows until it is full.",
+            "When no other backup or restore is running: cairn backup run " + item.name());
   }
 
   private Optional<Finding> made(Item item, NodeName node, BackupFacts seen) {

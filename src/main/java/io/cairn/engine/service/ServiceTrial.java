@@ -54,7 +54,8 @@ final class ServiceTrial {
     }
     List<String> words =
         List.of(
-            "unshare --mount --net --propagation private -- sh " + PATH,
+            // a private copy of a mount would keep its DRBD device open (mount_namespaces(7))
+            "unshare --mount --net --propagation slave -- sh " + PATH,
             Shell.quote(layer.unit()),
             copy,
             Shell.quote(ServiceUnit.mounts(layer, cluster).getFirst().mount()),
@@ -66,7 +67,7 @@ final class ServiceTrial {
   // Documentation/filesystems/overlayfs.rst, "Changes to underlying filesystems").
   private static final String TEXT =
       """
-      # unshare --mount --net --propagation private -- sh service-trial.sh UNIT FOLDER PLACE TEST
+      # unshare --mount --net --propagation slave -- sh service-trial.sh UNIT FOLDER PLACE TEST
       # Starts the service UNIT until TEST succeeds, with FOLDER/PLACE in the place of its file system PLACE; then ends it.
       # That is in a system of its own, which has the files of this one and forgets what is written to them. Nothing starts
       # there but what UNIT needs, and every address leads back to itself (ip-route(8), local).

@@ -44,7 +44,8 @@ open_place() {
   said=$(at_place unlock 2>&1) && { : > "$home/made"; return; }
   case $said in
     *signature* | *'Access Key'* | *Forbidden* | *enied*) fail "$(last_lines "$said")" ;;
-    *'unable to open config file'*)
+    # restic begins with these words whatever the cause, an outage too (cmd/restic/global.go, open)
+    *'unable to open config file'*'does not exist'* | *'unable to open config file'*'no such file or directory'*)
       [ ! -e "$home/made" ] || fail "the backups are gone from $to; if they may begin anew: rm $home/made"
       make_place
       : > "$home/made" ;;
@@ -54,19 +55,48 @@ open_place() {
   esac
 }
 
-# $last: when the newest backup was begun. One from the future does not count: nothing would be due until then.
+# $last: when the newest complete backup was begun; $newest: the same of all. One from the future does not count: nothing
+# would be due until then.
 look() {
-  said=$(of_layer snapshots --json 2> /dev/null) && : > "$home/made" || { open_place; try of_layer snapshots --json; }
-  now=$(date +%s) last=0 ahead=''
-  for stamp in $(printf '%s' "$said" | grep -o '"time":"[^"]*"' | cut -d '"' -f 4 | date --file=- +%s); do
-    if [ "$stamp" -gt $((now + 3600)) ]; then ahead=$stamp
-    elif [ "$stamp" -gt "$last" ]; then last=$stamp; fi
-  done
+  said=$(at_place snapshots --json --host "$cluster" 2> /dev/null) && : > "$home/made" ||
+    { open_place; try at_place snapshots --json --host "$cluster"; }
+  index_snapshots
+  now=$(date +%s) last=0 newest=0 ahead=''
+  while read -r stamp _ state; do
+    [ -n "$stamp" ] || continue
+    if [ "$stamp" -gt $((now + 3600)) ]; then ahead=$stamp; continue; fi
+    newest=$stamp
+    [ "$state" != complete ] || last=$stamp
+  done <<END
+$backups
+END
   echo "$ahead" > "$home/$layer.ahead"
 }
 
+# LAYER.unmarked has the ID of a snapshot from the moment that restic names it until it is known to be complete, or marked.
+mark_incomplete() {
+  said=$(echo "$layer" | at_place backup --host "$cluster" --tag "_incomplete:$(cat "$home/$layer.unmarked")" \
+    --stdin --stdin-filename incomplete 2>&1) && rm "$home/$layer.unmarked"
+}
+
+# Incomplete backups are kept as long as daily ones. Until then restic could keep one of them as the last of its day, week
+# or month and delete the complete one before it (doc/060_forget.rst): so nothing of those months is deleted meanwhile.
 # shellcheck disable=SC2086
-forget_old() { at_once forget --host "$cluster" --tag "$tag" --tag "_$layer" --group-by host,tags --keep-within 2d $keep --prune > "$out" 2>&1; }
+forget_old() {
+  days=$(printf '%s\n' "$keep" | sed -n 's/.*--keep-daily \([0-9]*\).*/\1/p')
+  [ "${days:-0}" -ge 2 ] || days=2
+  within=2 expired='' markers=''
+  while read -r stamp each; do
+    [ -n "$stamp" ] || continue
+    if [ "$stamp" -ge $((now - days * 86400)) ]; then within=$((days + 32))
+    else expired="$expired $each" markers="$markers $(markers_of "$each")"; fi
+  done <<END
+$(backups_that_are incomplete)
+END
+  # in this order, or an interruption would leave one without its mark
+  [ -z "$expired" ] || { at_once forget $expired && at_once forget $markers; } || return 1
+  at_once forget --host "$cluster" --tag "$tag" --tag "_$layer" --group-by host,tags --keep-within "${within}d" $keep --prune
+} > "$out" 2>&1
 
 # Deleting needs the place for itself, and reads the list of all files: once a day is enough.
 is_thinned() {
@@ -78,11 +108,18 @@ thin_out() {
   # where this clock is the one that is wrong, the new backup would count as an old one
   [ -z "$ahead" ] || { progress 'a backup is from the future: old ones are kept until that is mended'; return; }
   ! is_thinned || return 0
+  out=$run/$layer.out
   if forget_old || { grep -q 'already locked' "$out" && at_place unlock > /dev/null 2>&1 && forget_old; }; then
     printf '%s\n' "$thinned" > "$home/$layer.thinned"
+    rm -f "$home/$layer.unpruned"
+    return
+  fi
   # restic's last line advises to take the lock away
-  elif grep -q 'already locked' "$out"; then progress 'a lock of another backup is there: old ones are kept until the next time'
-  else progress "old ones are kept until the next time: $(tail -n 1 "$out")"; fi
+  if grep -q 'already locked' "$out"; then locked=yes why='the repository is locked by another backup or restore'
+  else why=$(tail -n 1 "$out" | cut -c 1-300); fi
+  since=$(cut -d ' ' -f 1 "$home/$layer.unpruned" 2> /dev/null) || :
+  printf '%s %s\n' "${since:-$(date +%s)}" "$why" > "$home/$layer.unpruned"
+  progress "old ones are kept until the next time: $why"
 }
 
 # The volume that a snapshot can be taken of: that of the device, or the one below DRBD. As GROUP/VOLUME/POOL.
@@ -97,45 +134,91 @@ volume() {
   lvs --noheadings --separator / --options vg_name,lv_name,pool_lv -- "$below" 2> /dev/null | tr -d ' '
 }
 
-# Has the file system as it is at this moment at its own place, in this namespace alone.
+# restic names what it reads by its path: so the snapshot is mounted over the file system, in this namespace alone.
 hold_files() {
-  live=/run/cairn/backup/$layer
+  live=$run/$layer
   mkdir -p "$live"
-  mount --bind "$from" "$live"
+  try mount --bind "$from" "$live"
   kind=$(findmnt --noheadings --output FSTYPE --mountpoint "$from" | head -n 1)
-  if [ "$kind" = btrfs ]; then
-    clean
-    mkdir "$live/.cairn-backup"
-    btrfs --quiet subvolume snapshot -r "$live" "$live/.cairn-backup/all"
-    number=0
-    for inner in "$live"/lxc/*/rootfs; do
-      [ "$(stat --format=%i -- "$inner" 2> /dev/null)" = 256 ] || continue
-      number=$((number + 1))
-      btrfs --quiet subvolume snapshot -r "$inner" "$live/.cairn-backup/$number"
-    done
-    mount --bind "$live/.cairn-backup/all" "$from"
-    covered=yes
-    number=0
-    for inner in "$live"/lxc/*/rootfs; do
-      [ "$(stat --format=%i -- "$inner" 2> /dev/null)" = 256 ] || continue
-      number=$((number + 1))
-      mount --bind "$live/.cairn-backup/$number" "$from${inner#"$live"}"
-    done
-    return
-  fi
+  : > "$home/$layer.inventory"
+  if [ "$kind" = btrfs ]; then hold_subvolumes; return; fi
   copy_volume "$(findmnt --noheadings --output SOURCE --mountpoint "$from")"
   [ -n "$copy" ] || return 0
   # it was frozen: there is nothing in its journal
   case $kind in ext4) options=ro,noload ;; xfs) options=ro,norecovery,nouuid ;; *) options=ro ;; esac
-  mount -t "$kind" -o "$options" "/dev/$copy" "$from"
+  try mount -t "$kind" -o "$options" "/dev/$copy" "$from"
   covered=yes
+}
+
+# A snapshot does not descend into subvolumes (inode 256): it has an empty directory with the inode 2 in their place
+# (btrfs-subvolume(8), "Nested subvolumes"). So each gets a snapshot of its own, mounted there.
+hold_subvolumes() {
+  mount_private || fail "$said"
+  held=$own/backup
+  clean
+  try mkdir "$held"
+  try btrfs subvolume list "$live"
+  inner=$({
+    printf '%s\n' "$said" | sed -n 's/^ID [0-9]* gen [0-9]* top level [0-9]* path //p'
+    cd "$live" && printf '%s\n' lxc/*/rootfs
+  } | sort -u)
+  try btrfs --quiet subvolume snapshot -r "$live" "$held/all"
+  each_subvolume snapshot_subvolume
+  try mount --bind "$held/all" "$from"
+  covered=yes
+  each_subvolume mount_subvolume
+}
+# One that fails here is found by take_inventory.
+each_subvolume() {
+  number=0
+  printf '%s\n' "$inner" | while IFS= read -r each; do
+    number=$((number + 1))
+    is_left_out "$from/$each" || ("$1") || :
+  done
+}
+snapshot_subvolume() {
+  cd -P "$live" && descend "$each" && [ "$(stat --format=%i .)" = 256 ] && btrfs --quiet subvolume snapshot -r . "$held/$number"
+}
+mount_subvolume() {
+  [ -d "$held/$number" ] && cd -P "$from" && descend "$each" && [ "$(stat --format=%i .)" = 2 ] &&
+    mount --bind "$held/$number" "$from/$each" && printf 'subvolume %s\n' "$each" >> "$home/$layer.inventory"
+}
+
+left_out() { printf '%s\n' "$from/.cairn" "$from/.cairn-backup" ${without:+"$without"}; }
+is_left_out() {
+  while IFS= read -r excluded; do
+    case $1/ in "$excluded"/*) return 0 ;; esac
+  done <<END
+$(left_out)
+END
+  return 1
+}
+
+# Counts what the snapshot holds, for the restore test to compare with. $missing: why the backup will be incomplete.
+take_inventory() {
+  set -- -false
+  while IFS= read -r each; do set -- "$@" -o -path "$each"; done <<END
+$(left_out)
+END
+  # what find cannot read, restic cannot either, and says so
+  counted=$(find "$from" -mindepth 1 \( "$@" \) -prune -o -type f -printf '%s\n' \
+    -o -type d -inum 2 -fprintf "$run/$layer.empty" '%P\0' 2> /dev/null | sum_up)
+  echo "source $counted" >> "$home/$layer.inventory"
+  [ "$kind" != btrfs ] || missing=$(cd "$live" &&
+    xargs --null --no-run-if-empty stat --format='%i %n' -- < "$run/$layer.empty" 2> /dev/null | sed -n 's/^256 /it lacks the subvolume /p')
+}
+
+# Without a snapshot the backup is made all the same, and 'cairn status' says so.
+read_live() {
+  copy='' source="live: $1"
+  progress "$1: $layer is read while it changes"
 }
 
 # Takes a snapshot of the volume below that device, while what uses it is held still. $copy is empty where there is none.
 copy_volume() {
   copy=
   of=$(volume "$1")
-  [ -n "$of" ] || { progress "$layer lies over no volume of LVM: it is read while it changes"; return 0; }
+  [ -n "$of" ] || { read_live "$1 is not backed by an LVM volume"; return 0; }
   thin=${of##*/} of=${of%/*}
   # in brackets: the pool of a cache, which LVM hides (lvmcache(7))
   case $thin in '['*) thin='' ;; esac
@@ -144,7 +227,7 @@ copy_volume() {
   if [ -n "$thin" ]; then
     full=$(lvs --noheadings --options data_percent -- "${of%/*}/$thin" | tr -d ' ')
     # what changes meanwhile takes room of the pool, and a full one stops all that lies in it
-    [ "${full%%.*}" -lt 90 ] || { progress "$thin is $full % full: $layer is read while it changes"; copy=; return 0; }
+    [ "${full%%.*}" -lt 90 ] || { read_live "$thin is $full % full"; return 0; }
   fi
   # whoever holds it still may be killed: it goes on by itself then
   later=cairn-backup-thaw-$layer
@@ -152,15 +235,12 @@ copy_volume() {
   systemd-run --quiet --collect --unit="$later" --on-active=60 --timer-property=AccuracySec=1s sh -c "$go_on" sh "$from"
   frozen=yes
   sh -c "$hold" sh "$from"
-  if [ -n "$thin" ]; then
-    lvcreate --quiet --quiet --snapshot --setactivationskip n --addtag cairn-backup --name "${copy#*/}" "$of" > /dev/null 2>&1 || copy=
-  else
-    lvcreate --quiet --quiet --snapshot --extents 20%ORIGIN --addtag cairn-backup --name "${copy#*/}" "$of" > /dev/null 2>&1 || copy=
-  fi
+  if [ -n "$thin" ]; then set -- --setactivationskip n; else set -- --extents 20%ORIGIN; fi
+  said=$(lvcreate --quiet --quiet --snapshot "$@" --addtag cairn-backup --name "${copy#*/}" "$of" 2>&1) || copy=
   sh -c "$go_on" sh "$from"
   frozen=
   systemctl stop "$later.timer"
-  [ -n "$copy" ] || progress "there is no room for a snapshot of $of: $layer is read while it changes"
+  [ -n "$copy" ] || read_live "no snapshot of $of: $(last_lines "$said" | tr -s '\n ' '  ' | sed 's/^ //; s/[. ]*$//' | cut -c 1-300)"
 }
 
 # At the end, also when it is stopped because the layer moves to another node.
@@ -171,14 +251,21 @@ let_go() {
   until [ -z "$covered" ] || umount --recursive "$from" 2> /dev/null || [ $waited -ge 20 ]; do
     waited=$((waited + 1)); sleep 1
   done
+  # --recursive also unmounts what the snapshot has covered (umount(8), since 2.37), and the restore test needs that
+  [ -z "$covered" ] || mountpoint --quiet -- "$from" || mount --bind "$live" "$from" || :
+  covered=''
   clean || :
 }
+
+delete_subvolumes() { for old in ./*; do [ -L "$old" ] || [ ! -d "$old" ] || btrfs --quiet subvolume delete "$old" > /dev/null; done; }
 
 # What this backup has left, or an earlier one that was cut off.
 clean() {
   if [ "$kind" = btrfs ]; then
-    for old in "$live"/.cairn-backup/*; do [ ! -d "$old" ] || btrfs --quiet subvolume delete "$old" > /dev/null; done
-    [ ! -d "$live/.cairn-backup" ] || rmdir "$live/.cairn-backup"
+    [ -n "$held" ] || return 0
+    if is_roots "$held" 2> /dev/null; then (cd "$held" && delete_subvolumes) && rmdir "$held"; fi
+    # where earlier versions had them
+    if (cd -P "$live" && descend .cairn-backup && is_roots . && delete_subvolumes); then rmdir "$live/.cairn-backup" || :; fi
   elif [ -n "${copy-}" ] && lvs --noheadings --options lv_tags -- "$copy" 2> /dev/null | grep -q -w cairn-backup; then
     # udev may still look at it for a moment
     waited=0
@@ -200,14 +287,25 @@ read_cluster_file() {
 
 # With the settings by which the services have worked on these files, and without the node's keys.
 read_files() {
-  printf '%s\n' "$from/.cairn" "$from/.cairn-backup" "$without" '/etc/*shadow*' '/etc/ssh/ssh_host_*' /etc/ssl/private \
+  printf '%s\n' "$(left_out)" '/etc/*shadow*' '/etc/ssh/ssh_host_*' /etc/ssl/private \
     /etc/ssl/glusterfs.key /etc/corosync/authkey /etc/drbd.d > "$run/$layer.without"
-  set -- "$from" /etc
+  set -- "$from" /etc "$home/$layer.inventory"
   [ ! -e "$home/cluster.yaml" ] || set -- "$@" "$home/cluster.yaml"
   of_layer backup --exclude-file "$run/$layer.without" "$@"
 }
 
+# What the timer starts. Deleting old backups needs the exclusive lock, which any other layer's backup denies (restic's
+# doc/design.rst, "Locks"): then this fails, and systemd starts it again after half an hour.
+nightly() {
+  back_up
+  [ -n "$untried$retried" ] || verify_again
+  [ -z "$locked" ] || exit 75
+}
+
 back_up() {
+  [ ! -e "$home/$layer.overwritten" ] ||
+    fail "a restore of $layer was interrupted; repeat it: cairn backup restore $layer --in-place, or to back up what is there: rm $home/$layer.overwritten"
+  [ ! -s "$home/$layer.unmarked" ] || { open_place; mark_incomplete || fail "$(last_lines "$said")"; }
   # each call of restic logs in and derives the key anew: with nothing to decide or to delete, one is enough
   if [ "$verb" = run ] && [ -e "$home/made" ] && is_thinned; then looked=false
   else looked=true; look; fi
@@ -216,12 +314,13 @@ back_up() {
     [ "$begun" -le "$now" ] || begun=$(date --date="yesterday $at" +%s)
     if [ "$last" -ge "$begun" ]; then
       echo "$last" > "$home/$layer.last"
-      rm -f "$home/$layer.error"
+      [ "$newest" != "$last" ] || rm -f "$home/$layer.error"
       echo 'the backup of this day is there'
+      [ ! -e "$home/$layer.unpruned" ] || { retried=yes; thin_out; }
       return
     fi
     # one of what was made anew would stand for the last one of what is to be restored
-    [ ! -e "$home/adopted" ] || [ "$last$ahead" = 0 ] || [ "$last" -ge "$(cat "$home/adopted")" ] ||
+    [ ! -e "$home/adopted" ] || [ "$newest$ahead" = 0 ] || [ "$newest" -ge "$(cat "$home/adopted")" ] ||
       fail "its backups are of what was there before; to have that back: cairn backup restore $layer --in-place, to begin with what is there now: cairn backup run $layer"
   fi
   if [ -n "$before" ]; then
@@ -230,9 +329,9 @@ back_up() {
   fi
   progress "reading $from"
   begun=$(date +%s)
-  frozen='' covered='' kind='' copy=''
+  frozen='' covered='' kind='' copy='' held='' missing='' source=snapshot
   trap let_go EXIT
-  if [ -d "$from" ]; then read=read_files; hold_files
+  if [ -d "$from" ]; then read=read_files; hold_files; [ -z "$covered" ] || take_inventory
   else read=read_device; copy_volume "$from"; fi
   out=$run/$layer.out
   : > "$out"
@@ -240,20 +339,31 @@ back_up() {
   { $read 2>&1 && echo ended 0 || echo "ended $?"; } |
     while IFS= read -r line; do
       printf '%s\n' "$line" >> "$out"
-      case $line in '['*) progress "$line" ;; esac
+      case $line in
+        '['*) progress "$line" ;;
+        'snapshot '*' saved') line=${line#* }; echo "${line% *}" > "$home/$layer.unmarked"; sync "$home/$layer.unmarked" "$home" ;;
+      esac
     done
+  # restic takes what it gets for the whole
+  [ ! -e "$run/$layer.short" ] || missing="$from could not be read to its end"
+  [ $read = read_device ] || mountpoint --quiet -- "$from" || missing="$from was unmounted meanwhile"
+  if [ "$(tail -n 1 "$out")" != 'ended 0' ]; then
+    missing=$(grep -m 2 '^error' "$out" || grep -v -e '^$' -e '^\[' -e '^ended' "$out" | tail -n 3)
+    missing=${missing:-restic $(tail -n 1 "$out")}
+  fi
+  [ -n "$missing" ] || rm -f "$home/$layer.unmarked"
   let_go
   trap - EXIT
-  if [ "$(tail -n 1 "$out")" != 'ended 0' ]; then
+  if [ -s "$home/$layer.unmarked" ]; then
+    saved=$(cat "$home/$layer.unmarked")
+    mark_incomplete || :
+    fail "backup $saved is incomplete: $missing"
+  elif [ -n "$missing" ]; then
     # it knows the causes that lie at the other end
     $looked || open_place
-    fail "$(grep -v -e '^$' -e '^\[' -e '^ended' "$out" | tail -n 3)"
+    fail "$missing"
   fi
-  if [ -e "$run/$layer.short" ]; then
-    # restic has taken what it got for the whole
-    at_place forget "$(sed -n 's/^snapshot \([0-9a-f]*\) saved$/\1/p' "$out")" > /dev/null 2>&1 || :
-    fail "$from could not be read to its end"
-  fi
+  printf '%s %s\n' "$begun" "$source" > "$home/$layer.source"
   [ -d "$from" ] || read_cluster_file
   progress "$(sed -n 's/^Added to the repo[a-z]*: *\([^(]*[^( ]\) *(.*/stored \1/p' "$out")"
   echo "$begun" > "$home/$layer.last"

@@ -2,7 +2,7 @@
 # shellcheck disable=SC2034,SC2154 # a part of backup.sh, which is also checked as a whole
 
 layer=${2-} tag=${2-} run=/run/cairn/backup
-without='' before='' trial='' untried=''
+without='' before='' trial='' untried='' locked='' retried=''
 # shellcheck disable=SC2016
 hold='[ ! -d "$1" ] || fsfreeze --freeze "$1"' go_on='[ ! -d "$1" ] || fsfreeze --unfreeze "$1"'
 about "$layer"
@@ -13,12 +13,14 @@ case $verb in
     if [ -z "${CAIRN_APART-}" ]; then
       flock --nonblock "$run/$layer.lock" true ||
         progress "another backup of $layer is being made: waiting for its end"
+      # A private copy of another file system's mount would keep its device open after the node has unmounted it, and
+      # DRBD could not be demoted. A slave follows the node's unmounts, and keeps its own mounts (mount_namespaces(7)).
       CAIRN_APART=yes exec flock --close "$run/$layer.lock" \
-        unshare --mount --propagation private -- sh "$0" "$@"
+        unshare --mount --propagation slave -- sh "$0" "$@"
     fi
     [ -b "$from" ] || mountpoint --quiet -- "$from" || fail "nothing is mounted at $from"
     case $verb in
-      due) back_up; [ -n "$untried" ] || verify_again ;;
+      due) nightly ;;
       run) back_up ;;
       verify) verify ;;
     esac ;;

@@ -7,7 +7,7 @@
 # sh backup.sh restore LAYER ID TO [PATH]  puts a backup, or what lies below PATH in it, into the new folder TO
 # sh backup.sh fetch LAYER ID MOUNT [PATH] puts it into the file system, aside
 # sh backup.sh swap LAYER MOUNT [PATH]     has what was fetched take the place of what is there, which is kept
-# sh backup.sh find LAYER ID DEVICE        succeeds where there is one that the device can take
+# sh backup.sh find LAYER ID DEVICE        reads it to its end, and checks that it fits on the device
 # sh backup.sh write LAYER ID DEVICE       writes it over what is on the device
 # sh backup.sh forget LAYER ID             deletes that backup
 # sh backup.sh adopt                       takes the password of backups that are there from the standard input
@@ -60,3 +60,65 @@ at_place() (
 )
 # The same with the backups of one layer.
 of_layer() { command=$1; shift; at_place "$command" --host "$cluster" --tag "$tag" "$@"; }
+
+# restic keeps a snapshot in which files are missing, and it looks like any other (restic's doc/040_backup.rst, "Exit
+# status codes"). Changing its tags or deleting it would need the exclusive lock, and a repository that is not immutable.
+# So it is marked by a second, tiny snapshot with the tag _incomplete:ID, which every node sees.
+#
+# Sets two tables, oldest first, from the output of "restic snapshots --json" in $said:
+#   $snapshots   SECONDS ID ,TAG,TAG,           all of the cluster
+#   $backups     SECONDS ID complete|incomplete those of this layer
+index_snapshots() {
+  rows=$(printf '%s\n' "$said" | sed 's/{"time":/\n&/g' | sed -n \
+    's/^{"time":"\([^"]*\)".*"tags":\[\([^]]*\)\].*"short_id":"\([0-9a-f]*\)".*/\1 \3 ,\2,/p' | tr -d '"')
+  snapshots=$({ printf '%s' "$rows" | awk '{ print $1 }' | date --file=- +%s.%N; printf '%s' "$rows"; } |
+    awk 'NF == 1 { at[++n] = $1; next } { print at[++i], $2, $3 }' | sort | sed 's/\.[0-9]*//')
+  backups=$(printf '%s\n' "$snapshots" | awk -v tag=",$tag," -v unmarked="$(cat "$home/$layer.unmarked" 2> /dev/null)" '
+    BEGIN { marked[",_incomplete:" unmarked ","] = 1 }
+    { marked[$3] = 1 }
+    index($3, tag) == 1 { at[++n] = $1; id[n] = $2 }
+    END { for (i = 1; i <= n; i++) print at[i], id[i], ((",_incomplete:" id[i] ",") in marked) ? "incomplete" : "complete" }')
+}
+backups_that_are() { printf '%s\n' "$backups" | awk -v state="$1" '$3 == state { print $1, $2 }'; }
+markers_of() { printf '%s\n' "$snapshots" | awk -v tag=",_incomplete:$1," '$3 == tag { print $2 }'; }
+
+# The owner of a mount point, or root of a container, can replace any name in it by a link at any moment. So root works
+# there only in a directory that it has entered and checked, and never by its name again.
+
+# descend PATH [create]: changes to PATH below the current directory, without following a link or "..".
+descend() {
+  rest=${1#/}
+  while [ -n "$rest" ]; do
+    part=${rest%%/*}
+    rest=${rest#"$part"}
+    rest=${rest#/} above=$(pwd -P)
+    [ -z "${2-}" ] || [ -e "./$part" ] || [ -L "./$part" ] || mkdir "./$part" || return 1
+    cd -P "./$part" 2> /dev/null && [ "$(pwd -P)" = "${above%/}/$part" ] || return 1
+  done
+}
+is_roots() { [ -n "$(find "$1" -maxdepth 0 -type d -uid 0 ! -perm /022)" ]; }
+
+# open_private PARENT NAME: creates that directory if need be, closes it to others, and sets $own to a path that stays
+# with it (proc(5), /proc/pid/fd). Where it fails, $said is why.
+open_private() {
+  said="$1/$2 is not a directory that only root can write to; move it away, or if it is Cairn's: chown root:root $1/$2"
+  cd -P -- "$1/" || return 1
+  [ -e "./$2" ] || [ -L "./$2" ] || mkdir --mode=0700 "./$2" || { said="$1/$2 cannot be created"; return 1; }
+  descend "$2" && is_roots . || return 1
+  # unlike chmod this also removes a default ACL, which restored files would inherit (acl(5))
+  install --directory --mode=0700 "$run/_empty" && cp --recursive --no-target-directory --preserve=mode "$run/_empty" . || return 1
+  exec 7< .
+  cd /
+  own=/proc/self/fd/7
+}
+
+# The same for $from/.cairn, as a mount of this namespace: mount(8), btrfs(8) and LXC resolve a path before they use it.
+mount_private() {
+  open_private "$from" .cairn || return 1
+  own=$run/$layer.own
+  mkdir -p "$own" && said=$(mount --no-canonicalize --bind /proc/self/fd/7 "$own" 2>&1) || return 1
+  exec 7<&-
+}
+
+# Sums up the sizes on the standard input, one for each file.
+sum_up() { awk '{ bytes += $1 } END { printf "%d files of %.0f bytes\n", NR, bytes }'; }

@@ -1,9 +1,30 @@
 #!/bin/sh
 # shellcheck disable=SC2034,SC2154 # a part of backup.sh, which is also checked as a whole
 
+refuse() { echo "$*" >&2; exit 1; }
+
+# Turns an $id of "latest" into that of the newest complete backup, and checks any other: for most commands an ID that
+# matches nothing is only a warning (restic 0.14, cmd/restic/find.go). Where it fails, $said is why.
+choose_backup() {
+  said=$(at_place snapshots --json --host "$cluster" 2>&1) || { said=$(last_lines "$said"); return 1; }
+  index_snapshots
+  if [ "$id" = latest ]; then
+    id=$(backups_that_are complete | tail -n 1 | cut -d ' ' -f 2)
+    said="there is no backup of $layer"
+    [ -z "$backups" ] || said="there is no complete backup of $layer; 'cairn backup list' shows the incomplete ones"
+    [ -n "$id" ] || return 1
+    case $backups in *incomplete) progress "the newest backup is incomplete: using $id" ;; esac
+  else
+    said=$(at_place cat snapshot "$id" 2>&1) || { said="there is no backup $id: $(last_lines "$said")"; return 1; }
+    ! is_incomplete || progress "backup $id is incomplete"
+  fi
+}
+short_id() { printf '%.8s' "$id"; }
+is_incomplete() { [ -n "$(markers_of "$(short_id)")" ] || backups_that_are incomplete | grep -q " $(short_id)\$"; }
+
 # How many bytes the backup takes when it is restored.
 size_of() {
-  bytes=$(of_layer stats "$1" --mode restore-size --json | grep -o '"total_size":[0-9]*' | cut -d : -f 2)
+  bytes=$(at_place stats "$1" --mode restore-size --json | grep -o '"total_size":[0-9]*' | cut -d : -f 2)
   [ -n "$bytes" ] && echo "$bytes"
 }
 room_at() { df --output=avail --block-size=1 -- "$1" | tail -n 1 | tr -d ' '; }
@@ -22,7 +43,8 @@ verify_again() {
 }
 
 verify() {
-  unstarted=''
+  unstarted='' id=latest
+  choose_backup || { unproven "$said"; return 1; }
   if [ -d "$from" ]; then verify_files; else verify_device; fi || return 1
   date +%s > "$home/$layer.proven"
   [ -z "$unstarted" ] || { unproven "$unstarted"; progress "$unstarted"; return 0; }
@@ -42,7 +64,7 @@ verify_device() {
   fi
   trap 'rm -f -- "$aside"' EXIT
   progress "reading the last backup of $layer"
-  got=$(of_layer dump latest "/$layer.img" | take_image)
+  got=$(at_place dump "$id" "/$layer.img" | take_image)
   if [ "$got" = "$need" ]; then start_copy
   else unproven "the last backup could not be read to its end, or is of another size than $from"; false; fi
   result=$?
@@ -64,31 +86,42 @@ start_copy() {
 }
 
 verify_files() {
-  aside=$from/.cairn/trial
+  mount_private || { unproven "$said"; return 1; }
+  aside=$own/trial
   rm -r -f -- "$aside"
-  need=$(size_of latest) || { unproven 'the last backup cannot be read'; return 1; }
+  need=$(size_of "$id") || { unproven 'the last backup cannot be read'; return 1; }
   # what is in use there may need room at any moment
   [ "$((need * 2))" -lt "$(room_at "$from")" ] ||
     { unproven "no room to restore $(mebibytes "$need") aside: twice as much would have to be free in $from"; return 1; }
-  install --directory --mode=0700 -- "$from/.cairn" "$aside"
+  said=$(mkdir --mode=0700 -- "$aside" 2>&1) || { unproven "$said"; return 1; }
   trap 'rm -r -f -- "$aside"' EXIT
   progress "restoring the last backup of $layer aside: $(mebibytes "$need")"
   result=0
-  said=$(of_layer restore latest --target "$aside" --verify 2>&1) || { unproven "$(last_lines "$said")"; result=1; }
-  [ $result != 0 ] || start_copy || result=1
+  said=$(at_place restore "$id" --target "$aside" --verify 2>&1) || { unproven "$(last_lines "$said")"; result=1; }
+  [ $result != 0 ] || { compare_with_source && start_copy; } || result=1
   rm -r -f -- "$aside"
   trap - EXIT
   return $result
 }
 
+# --verify compares with the backup alone. The source was counted where it was a snapshot, and not by earlier versions.
+compare_with_source() {
+  had=$(sed -n 's/^source //p' "$aside$home/$layer.inventory" 2> /dev/null) || :
+  [ -n "$had" ] || return 0
+  got=$(find "$aside$from" -type f -printf '%s\n' | sum_up)
+  [ "$got" = "$had" ] || { unproven "the source had $had, the restored copy has $got"; return 1; }
+}
+
 restore() {
+  choose_backup || refuse "$said"
   mkdir -p -- "${target%/*}/"
-  mkdir -- "$target"
+  mkdir --mode=0700 -- "$target"
+  open_private "${target%/*}" "${target##*/}" || refuse "$said"
   set --
   [ -z "$path" ] || set -- --include "$(pattern "$path")"
-  of_layer restore "$id" --target "$target" "$@" || { rmdir -- "$target" 2> /dev/null; exit 1; }
+  at_place restore "$id" --target "$own/." "$@" || { rmdir -- "$target" 2> /dev/null; exit 1; }
   # restic is content where it finds nothing
-  ! rmdir -- "$target" 2> /dev/null || { echo "$path is not in that backup; name it by its whole path" >&2; exit 1; }
+  ! rmdir -- "$target" 2> /dev/null || refuse "$path is not in that backup; name it by its whole path"
 }
 
 # restic takes a path for a pattern (Go's filepath.Match); * and ? stand for themselves, too.
@@ -97,85 +130,171 @@ pattern() { printf '%s\n' "$1" | sed 's/[[\\]/\\&/g'; }
 # What is restored in its place is first fetched into the same file system, while all is in use. Then renaming is
 # enough: wherever that is cut off, the next call goes on.
 fetch() {
-  own=$mount/.cairn/restore
-  if [ -e "$own/out" ]; then
+  open_work
+  if [ -e "$work/out" ]; then
     progress 'ending a restore that was cut off'
-    wanted=$path path=$(cat "$own/path")
+    wanted=$path path=$(cat "$work/path")
     swap
     path=$wanted
   fi
-  rm -r -f -- "$own"
+  rm -r -f -- "$work"
+  choose_backup || refuse "$said"
+  # one under another name will do, if it is of the same mount point: $said is its description
+  case $backups in *" $(short_id) "*) ;; *) case $said in *"\"$mount\""*) ;; *) refuse "$id is not a backup of $mount" ;; esac ;; esac
   if [ -z "$path" ]; then
     need=$(size_of "$id")
-    [ "$need" -lt "$(room_at "$mount")" ] || {
-      echo "restored it takes $(mebibytes "$need"), and $(mebibytes "$(room_at "$mount")") are free in $mount" >&2
-      exit 1
-    }
+    [ "$need" -lt "$(room_at "$mount")" ] ||
+      refuse "restored it takes $(mebibytes "$need"), and $(mebibytes "$(room_at "$mount")") are free in $mount"
   fi
-  install --directory --mode=0700 -- "$mount/.cairn" "$own"
-  if [ "$(stat --file-system --format=%T -- "$mount")" = btrfs ]; then
-    # the root of a container is a subvolume, of which restic knows nothing
-    of_layer ls "$id" "$mount/lxc" > "$run/$layer.ls" 2> /dev/null || :
-    grep "^$mount/lxc/[^/]*\$" "$run/$layer.ls" | while IFS= read -r container; do
-      case $path in '' | "$container") ;; *) continue ;; esac
-      mkdir -p -- "$own/files$container"
-      btrfs --quiet subvolume create "$own/files$container/rootfs" > /dev/null
-    done
-  fi
+  mkdir --mode=0700 -- "$work"
+  [ "$(stat --file-system --format=%T -- "$mount")" != btrfs ] || prepare_btrfs
   progress "restoring $layer"
-  of_layer restore "$id" --target "$own/files" --include "${path:-$mount}"
-  [ -e "$own/files${path:-$mount}" ] || { echo "${path:-$mount} is not in that backup" >&2; exit 1; }
-  printf '%s' "$path" > "$own/path"
-  date --utc +%Y%m%dT%H%M%SZ > "$own/whole"
-  sync --file-system -- "$own"
+  at_place restore "$id" --target "$work/files" --include "${path:-$mount}"
+  (cd -P "$work/files" && descend "${path:+${path%/*}}" && [ -e "$work/files${path:-$mount}" ]) 2> /dev/null ||
+    refuse "${path:-$mount} is not in that backup"
+  printf '%s' "$path" > "$work/path"
+  date --utc +%Y%m%dT%H%M%SZ > "$work/whole"
+  sync --file-system -- "$work"
 }
+
+open_work() {
+  case $path in '' | "$mount"/?*) ;; *) refuse "$path is not below $mount" ;; esac
+  open_private "$mount" .cairn || refuse "$said"
+  work=$own/restore
+  [ ! -e "$work" ] || is_roots "$work" || refuse "$mount/.cairn/restore is not a directory that only root can write to; delete it"
+}
+
+# restic saves neither subvolumes nor inode flags (its doc/040_backup.rst, "Backing up special items and metadata"), but
+# restores into directories that are there.
+prepare_btrfs() {
+  # rename(2) has to write to a directory that it moves into another
+  [ -n "$path" ] || for each in "$mount"/* "$mount"/.[!.]*; do
+    [ "$(stat --format=%i -- "$each" 2> /dev/null)" != 256 ] || [ "$(btrfs property get -t subvol "$each" ro)" != ro=true ] ||
+      refuse "$each is a read-only subvolume, which cannot be moved aside; delete it, or: btrfs property set $each ro false"
+  done
+  at_place ls "$id" "$mount/lxc" "$mount/machines" "$home" > "$work/listed"
+  : > "$work/inventory"
+  ! grep -q -F -x -- "$home/$layer.inventory" "$work/listed" || at_place dump "$id" "$home/$layer.inventory" > "$work/inventory"
+  {
+    sed -n 's/^subvolume //p' "$work/inventory"
+    # containers need one, whatever they were backed up from
+    while IFS= read -r each; do
+      case $each in "$mount"/lxc/*) printf '%s/rootfs\n' "${each#"$mount/"}" ;; esac
+    done < "$work/listed"
+  } | sort -u | while IFS= read -r each; do
+    case $mount/$each/ in "${path:-$mount}"/*) ;; *) continue ;; esac
+    each=$work/files$mount/$each
+    mkdir -p -- "${each%/*}"
+    btrfs --quiet subvolume create "$each" > /dev/null
+  done
+  # a file takes No_COW from its directory when it is created, and cannot get it later (chattr(1))
+  if grep -q -F -x -- "$mount/machines" "$work/listed"; then
+    mkdir -p -- "$work/files$mount/machines"
+    chattr +C -- "$work/files$mount/machines"
+  fi
+}
+
+# move_below FROM TO PATH: moves FROM/PATH to TO/PATH, if it is there and that is not.
+move_below() (
+  cd -P -- "$1" || exit 1
+  descend "${3%/*}" && { [ -e "./${3##*/}" ] || [ -L "./${3##*/}" ]; } || exit 0
+  exec 6< .
+  cd -P -- "$2" || exit 1
+  descend "${3%/*}" create || refuse "$mount${3%/*} is not a directory, or is behind a symbolic link"
+  [ -e "./${3##*/}" ] || mv -T -- "/proc/self/fd/6/${3##*/}" "./${3##*/}"
+)
 
 swap() {
-  own=$mount/.cairn/restore
-  [ -e "$own/whole" ] || { echo 'nothing was fetched to take its place' >&2; exit 1; }
-  kept=$mount/.cairn/before-restore-$(cat "$own/whole")
-  inner=${path#"$mount"}
-  mkdir -p -- "$kept${inner%/*}"
+  open_work
+  [ -e "$work/whole" ] && [ "$(cat "$work/path")" = "$path" ] || refuse 'nothing was fetched to take its place'
+  name=before-restore-$(tr -c -d 0-9TZ < "$work/whole")
+  kept=$own/$name fetched=$work/files$mount
+  mkdir -p -- "$kept"
   if [ -n "$path" ]; then
-    [ -e "$own/out" ] || [ ! -e "$path" ] || mv -T -- "$path" "$kept$inner"
-    : > "$own/out"
-    mkdir -p -- "${path%/*}"
-    [ ! -e "$own/files$path" ] || mv -T -- "$own/files$path" "$path"
+    inner=${path#"$mount"}
+    (cd -P -- "$mount" && descend "${inner%/*}" create) || refuse "${path%/*} is not a directory, or is behind a symbolic link"
+    [ -e "$work/out" ] || move_below "$mount" "$kept" "$inner"
+    : > "$work/out"
+    move_below "$fetched" "$mount" "$inner"
+    [ ! -e "$fetched$inner" ] || refuse "$path is in the way of what was fetched; move it away, and restore again"
   else
-    [ -e "$own/out" ] || find "$mount" -mindepth 1 -maxdepth 1 ! -name .cairn ! -name lost+found -exec mv -t "$kept" -- {} +
-    : > "$own/out"
-    find "$own/files$mount" -mindepth 1 -maxdepth 1 ! -name lost+found -exec mv -t "$mount" -- {} +
+    [ -e "$work/out" ] || find "$mount" -mindepth 1 -maxdepth 1 ! -name .cairn ! -name lost+found -exec mv -t "$kept" -- {} +
+    : > "$work/out"
+    find "$fetched" -mindepth 1 -maxdepth 1 ! -name lost+found -exec mv -t "$mount" -- {} +
     # what the file leaves out of backups stays as it is
     printf '%s\n' "$without" | while IFS= read -r each; do
-      [ -n "$each" ] && [ -e "$kept${each#"$mount"}" ] && [ ! -e "$each" ] || continue
-      mkdir -p -- "${each%/*}"
-      mv -T -- "$kept${each#"$mount"}" "$each"
+      [ -z "$each" ] || move_below "$kept" "$mount" "${each#"$mount"}"
     done
+    # of an empty directory this copies owner, mode, ACLs and extended attributes
+    rm -r -f -- "$fetched/lost+found"
+    cp --archive --no-target-directory -- "$fetched" "$mount"
   fi
   sync --file-system -- "$mount"
-  rm -r -f -- "$own"
-  progress "what was there is in $kept"
+  rm -r -f -- "$work"
+  progress "what was there is in $mount/.cairn/$name"
 }
 
-# Asked before anything is stopped, and again before anything is written over.
+# Reads the whole image before anything is stopped or overwritten; restic checks each blob against its hash as it does.
 find_image() {
-  need=$(size_of "$id") || { echo "there is no backup $id of $layer, or it cannot be read" >&2; exit 1; }
-  [ "$need" -le "$(blockdev --getsize64 "$device")" ] || { echo "the backup is larger than $device" >&2; exit 1; }
+  rm -f "$run/$layer.found" "$run/$layer.unread"
+  asked=$id
+  choose_backup || refuse "$said"
+  ! is_incomplete || refuse "backup $id is incomplete, and is not written to $device; --to restores what it has"
+  progress "reading backup $id of $layer"
+  bytes=$({ at_place dump "$id" "/$layer.img" || : > "$run/$layer.unread"; } | wc -c)
+  [ ! -e "$run/$layer.unread" ] && [ "$bytes" -gt 0 ] || refuse "backup $id has no image of $layer, or it cannot be read"
+  must_fit
+  echo "$asked $device $id $bytes" > "$run/$layer.found"
 }
+must_fit() { [ "$bytes" -le "$(blockdev --getsize64 "$device")" ] || refuse "the backup is larger than $device"; }
 
 # Its beginning comes last: what was cut off holds no disk that anything would start from.
 write() {
-  find_image
-  rm -f "$run/$layer.short"
-  head -c 1048576 /dev/zero | dd of="$device" conv=fsync status=none
-  progress "writing $layer to $device"
-  { of_layer dump "$id" "/$layer.img" || : > "$run/$layer.short"; } | {
-    head -c 1048576 > "$run/$layer.head"
-    dd of="$device" bs=1M seek=1 iflag=fullblock conv=fsync status=none
+  # a backup of a half written device would become the latest
+  exec 8> "$run/$layer.lock"
+  flock --nonblock 8 || { progress "a backup of $layer is being made: waiting for its end"; flock 8; }
+  # the one that was read, though there may be a later one by now
+  [ "$(cut -d ' ' -f 1,2 "$run/$layer.found" 2> /dev/null)" = "$id $device" ] || find_image
+  read -r _ _ id bytes < "$run/$layer.found"
+  rm -f "$run/$layer.found" "$run/$layer.unread"
+  must_fit
+  first=$((bytes < 1048576 ? bytes : 1048576))
+  progress "writing backup $id of $layer to $device"
+  { at_place dump "$id" "/$layer.img" || : > "$run/$layer.unread"; } | {
+    (umask 077; head -c $first > "$run/$layer.head")
+    [ "$(stat --format=%s "$run/$layer.head")" = $first ] || refuse "backup $id cannot be read any more: nothing was written"
+    : > "$home/$layer.overwritten"
+    sync "$home"
+    head -c $first /dev/zero | write_sparsely 0
+    write_sparsely $first
   }
-  [ ! -e "$run/$layer.short" ] || { echo 'the backup could not be read to its end' >&2; exit 1; }
-  dd if="$run/$layer.head" of="$device" conv=fsync status=none
-  rm -f "$run/$layer.head"
+  [ ! -e "$run/$layer.unread" ] || refuse 'the backup could not be read to its end'
+  write_sparsely 0 < "$run/$layer.head"
+  rm -f "$run/$layer.head" "$home/$layer.overwritten"
+}
+
+# write_sparsely OFFSET: copies the standard input to $device, but for zeros where it has zeros already. A thin volume
+# allocates whatever is written, in chunks of 64 KiB or more (lvmthin(7)). dd's conv=sparse would leave old data in place
+# of zeros, and a discard need not zero anything (blkdiscard(8)). perl-base is essential in Debian and Ubuntu.
+write_sparsely() {
+  perl -e '
+    use strict;
+    use IO::Handle;
+    my ($path, $offset) = @ARGV;
+    open(my $device, "+<:raw", $path) or die "$path: $!\n";
+    binmode STDIN;
+    while (1) {
+      my $length = read(STDIN, my $new, 65536) // die "the image: $!\n";
+      last if $length == 0;
+      my $old = "";
+      sysseek($device, $offset, 0) and sysread($device, $old, $length) if $new eq "\0" x $length;
+      if ($old ne $new) {
+        sysseek($device, $offset, 0) and syswrite($device, $new) == $length or die "$path at byte $offset: $!\n";
+      }
+      $offset += $length;
+    }
+    $device->sync and close $device or die "$path: $!\n";
+  ' "$device" "$1"
 }
 
 enter_bucket() {

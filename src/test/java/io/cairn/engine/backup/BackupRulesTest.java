@@ -1,18 +1,22 @@
 package io.cairn.engine.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.cairn.engine.Context;
+import io.cairn.engine.Finding;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is said of the weekly trial, on the hundredth day of the node's clock. */
+/** What is said of backups, on the hundredth day of the node's clock. */
 class BackupRulesTest {
   @ParameterizedTest
   @CsvSource({
@@ -41,6 +45,52 @@ class BackupRulesTest {
   void whatWasOnlyReadIsNotCalledRestored() {
     assertThat(state(true, 1, 95, "no room to start").detail()).contains("(only read 1970-04-06");
     assertThat(state(true, 1, 95, "no room to restore").detail()).contains("(restored 1970-04-06");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "10 live: pool is full, '', BACKUP-07",
+    "10 snapshot, 20 live: pool is full, BACKUP-07",
+    "20 snapshot, 10 live: pool is full, ''",
+    "10 live: pool is full, 20 snapshot, ''"
+  })
+  void aBackupWithoutASnapshotIsNamedUntilAnyNodeHasMadeOneWith(
+      String active, String standby, String expected) {
+    assertThat(replicated("source:data " + active, "source:data " + standby))
+        .map(Finding::code)
+        .containsExactlyElementsOf(expected.isEmpty() ? List.of() : List.of(expected));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"99, NOTE", "96, WARNING"})
+  void retentionThatHasNotRunBecomesAWarningAfterThreeDays(int since, Finding.Severity expected) {
+    assertThat(replicated("now %d\nunpruned:data %d locked".formatted(day(100), day(since)), ""))
+        .extracting(Finding::code, Finding::severity)
+        .containsExactly(tuple("BACKUP-08", expected));
+  }
+
+  /** The findings on a file system that is in use on the first of two nodes. */
+  private static List<Finding> replicated(String active, String standby) {
+    Stack stack =
+        Stack.file(
+                """
+                cluster: c
+                nodes:
+                  n1: { ssh: root@10.1.0.5, address: 10.0.254.1 }
+                  n2: { ssh: root@10.1.0.6, address: 10.0.254.2 }
+                networks: { replication: { subnet: 10.0.254.0/30, interface: eth1 } }
+                layers:
+                  vg:   { type: vg, over: /dev/vdb }
+                  lv:   { type: lv, over: vg, size: 400M }
+                  r0:   { type: drbd, over: lv, prefer: n1 }
+                  data: { type: ext4, over: r0, mount: /srv/data }
+                backup: { to: /mnt/backup }
+                """)
+            .with(new FileSystemEngine())
+            .withDrbd(Map.of("r0", "n1"));
+    stack.node("n1").reply(BackupFacts.NAME, active);
+    stack.node("n2").reply(BackupFacts.NAME, standby);
+    return new BackupEngine().nodeStates(stack.context()).getFirst().findings();
   }
 
   private static NodeState state(boolean weekly, int since, int restored, String why) {

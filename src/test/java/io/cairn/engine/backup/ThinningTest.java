@@ -43,6 +43,7 @@ class ThinningTest {
         look() { echo look >> asked; }
         open_place() { echo open_place >> asked; }
         hold_files() { :; }
+        mountpoint() { :; }
         read_files() { at_once backup; }
         back_up; : > made; : > asked
         """;
@@ -52,8 +53,9 @@ class ThinningTest {
   private static Path asked(String story, Path folder) throws Exception {
     String around =
         """
-        home=. out=out cluster=c layer=data tag=data to=there keep=much ahead='' day=1 works=true
+        home=. run=. now=9 cluster=c layer=data tag=data to=there keep=much ahead='' day=1 works=true
         progress() { :; }
+        backups_that_are() { :; }
         date() { echo "$day"; }
         at_once() { echo "$1" >> asked; "$works"; }
         """;

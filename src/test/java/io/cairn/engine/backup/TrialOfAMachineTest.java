@@ -51,7 +51,8 @@ class TrialOfAMachineTest {
         last_lines() { echo "failed: $1"; }
         blockdev() { echo 4; }
         room_at() { echo "$room"; }
-        of_layer() { echo "$*" >> asked; printf disk; }
+        choose_backup() { :; }
+        at_place() { echo "$*" >> asked; printf disk; }
         """;
     ProcessBuilder shell =
         new ProcessBuilder("sh", "-euc", BackupScript.part("restore.sh") + around + story);

@@ -1,0 +1,13 @@
+# A volume whose restore broke off is not backed up over the backup that it needs.
+volume raw 8M
+scribble 0 8
+wanted=$(sha256sum < "$device")
+node run raw "$device"
+node find raw latest "$device"
+echo 'real-restic "$@" | head -c 3M; exit 1' > before-dump
+refused 'could not be read to its end' node write raw latest "$device"
+refused 'was interrupted' node run raw "$device"
+rm before-dump
+node write raw latest "$device"
+same "$(sha256sum < "$device")" "$wanted"
+node run raw "$device"
