@@ -1,10 +1,7 @@
 package io.cairn.cli;
 
 import io.cairn.engine.Context;
-import io.cairn.engine.Step;
-import io.cairn.engine.backup.BackupOperations;
 import io.cairn.operate.Apply;
-import io.cairn.plan.Plan;
 import io.cairn.plan.Planner;
 import io.cairn.plan.Selection;
 import io.cairn.view.SavedPlan;
@@ -87,13 +84,7 @@ final class ApplyCommand implements Callable<Integer> {
                   selection,
                   BoardPasswords.before(approver, session, before, cluster)),
               session);
-      if (exit == Exit.OK) {
-        List<Step> keep = BackupOperations.keep(cluster.text(), before);
-        if (!keep.isEmpty() && !Outcomes.isComplete(session.site().run(Plan.of(keep)))) {
-          return Exit.ERROR;
-        }
-      }
-      return exit;
+      return KeptClusterFile.after(exit, cluster.text(), before, session);
     }
   }
 

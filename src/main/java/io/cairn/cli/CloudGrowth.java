@@ -2,6 +2,7 @@ package io.cairn.cli;
 
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.SizeEdit;
+import io.cairn.engine.Context;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
@@ -105,7 +106,9 @@ record CloudGrowth(ChangeOptions cluster, ClusterFile file, List<Disk> disks) {
     machines.make(cluster.yes, () -> FileChange.write(cluster.file, "grow", after));
     try (Session session = Session.changing(cluster, command)) {
       Apply.Approver approver = new Asking(session, cluster.yes);
-      return Outcomes.show(Apply.run(session.site(), session.survey(), approver), session);
+      Context context = session.survey();
+      int exit = Outcomes.show(Apply.run(session.site(), context, approver), session);
+      return KeptClusterFile.after(exit, after, context, session);
     }
   }
 

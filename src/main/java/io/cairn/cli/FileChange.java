@@ -72,9 +72,9 @@ record FileChange(
         mustBePossible(planned);
         write(cluster.file, verb, after);
         System.out.println(there);
-        return Exit.OK;
+        return KeptClusterFile.after(Exit.OK, after, context, session);
       }
-      return Outcomes.show(outcome, session);
+      return KeptClusterFile.after(Outcomes.show(outcome, session), after, context, session);
     }
   }
 

@@ -83,7 +83,8 @@ final class ReplaceCommand implements Callable<Integer> {
           }
           Apply.Approver approver =
               new Asking(session, cluster.yes).after(_ -> isApproved(possible));
-          int exit = Outcomes.show(Apply.run(session.site(), context, approver), session);
+          int applied = Outcomes.show(Apply.run(session.site(), context, approver), session);
+          int exit = KeptClusterFile.after(applied, cluster.text(), context, session);
           System.out.println();
           System.out.print(StatusCommand.text(session));
           yield exit;
