@@ -106,7 +106,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
       Layer of = BackupCommand.own(session, name);
       Context context = session.survey();
       NodeName node =
-          context.activeOn(of).stream()
+          BackupOperations.activeOn(of, context).stream()
               .findFirst()
               .orElseThrow(() -> new Trouble(name + " is in use on no node."));
       return BackupCommand.finish(
@@ -122,7 +122,11 @@ final class BackupRestoreCommand implements Callable<Integer> {
       Restoration.Prospect prospect =
           all
               ? Restoration.ofAll(BackupOperations.all(session.cluster(), backup), context)
-              : Restoration.of(Names.layer(session.cluster(), name), id, context);
+              : Restoration.of(
+                  Names.layer(session.cluster(), name),
+                  id,
+                  context,
+                  () -> BackupCommand.copies(session));
       return switch (prospect) {
         case Restoration.Prospect.Refused(var why) ->
             throw new Trouble(why + " Nothing was changed.");

@@ -87,6 +87,14 @@ public interface Engine {
   }
 
   /**
+   * What a volume group has left on that node once all that is declared in it is built; empty for
+   * other layers, and where that is not known or does not fit.
+   */
+  default Optional<Size> unallocated(Layer layer, NodeName node, Context context) {
+    return Optional.empty();
+  }
+
+  /**
    * How large the layer's block device will be on that node when it and everything below it have
    * the size that the file declares; as it is, where nothing grows or shrinks.
    */

@@ -1,5 +1,6 @@
 package io.cairn.operate;
 
+import io.cairn.engine.BackupCopy;
 import io.cairn.engine.Context;
 import io.cairn.engine.Step;
 import io.cairn.engine.backup.BackupOperations;
@@ -11,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.function.Supplier;
 
 /**
  * Has layers in their own place again as they were in a backup. Files are fetched while all is in
@@ -18,11 +20,13 @@ import java.util.SequencedSet;
  */
 public final class Restoration {
   private final Context context;
+  private final Supplier<List<BackupCopy>> copies;
   private final List<Step> fetches = new ArrayList<>();
   private final List<Step> changes = new ArrayList<>();
   private final SequencedSet<Use> uses = new LinkedHashSet<>();
 
-  private Restoration(Context context) {
+  private Restoration(Context context, Supplier<List<BackupCopy>> copies) {
+    this.copies = copies;
     this.context = context;
   }
 
@@ -51,14 +55,18 @@ public final class Restoration {
    * One layer: what is backed up by itself, or a container or machine in a file system that is.
    *
    * @param id of the backup, or {@code latest}
+   * @param copies what the repository has; asked only where it decides which node is meant
    */
-  public static Prospect of(Layer layer, String id, Context context) {
-    return new Restoration(context).plan(List.of(layer), id).orElseGet(() -> refused(layer));
+  public static Prospect of(
+      Layer layer, String id, Context context, Supplier<List<BackupCopy>> copies) {
+    return new Restoration(context, copies)
+        .plan(List.of(layer), id)
+        .orElseGet(() -> refused(layer));
   }
 
   /** All that is backed up, as on servers that were built anew; it is backed up again at once. */
   public static Prospect ofAll(List<Layer> layers, Context context) {
-    return new Restoration(context)
+    return new Restoration(context, List::of)
         .plan(layers, "latest")
         .map(
             prospect ->
@@ -76,7 +84,7 @@ public final class Restoration {
 
   private Optional<Prospect> plan(List<Layer> layers, String id) {
     for (Layer layer : layers) {
-      List<NodeName> nodes = context.activeOn(layer);
+      List<NodeName> nodes = nodes(layer, id);
       if (nodes.isEmpty()) {
         return Optional.of(new Prospect.Refused(layer.name() + " is in use on no node."));
       }
@@ -93,6 +101,21 @@ public final class Restoration {
       }
     }
     return Optional.of(new Prospect.Possible(Plan.of(fetches), change()));
+  }
+
+  /** Where each node has data of its own, the backup of one is no replacement for another's. */
+  private List<NodeName> nodes(Layer layer, String id) {
+    List<NodeName> active = BackupOperations.activeOn(layer, context);
+    if (active.size() < 2 || id.equals("latest")) {
+      return active;
+    }
+    return copies.get().stream()
+        .filter(copy -> id.startsWith(copy.id()))
+        .flatMap(copy -> copy.node().stream())
+        .flatMap(name -> active.stream().filter(node -> node.text().equals(name)))
+        .findFirst()
+        .map(List::of)
+        .orElse(active);
   }
 
   private boolean add(Layer layer, NodeName node, String id) {

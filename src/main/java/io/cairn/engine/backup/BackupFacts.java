@@ -42,6 +42,7 @@ record BackupFacts(
           for file in *.last *.error *.proven *.unproven *.ahead *.source *.unpruned; do
             [ ! -e "$file" ] || echo "${file##*.}:${file%.*} $(cat "$file")"
           done
+          for copy in /dev/*/cairn-backup-*; do [ ! -b "$copy" ] || echo 'snapshot yes'; done
           for link in /etc/systemd/system/*.wants/cairn-backup-*.timer; do
             [ ! -L "$link" ] || echo "enabled:${link##*/} yes"
           done
@@ -83,6 +84,11 @@ record BackupFacts(
   /** Whether it can open the bucket that the backups are in. */
   boolean hasBucket() {
     return words.containsKey("bucket");
+  }
+
+  /** Whether LVM has a snapshot of a backup, running or interrupted. */
+  boolean hasSnapshot() {
+    return words.containsKey("snapshot");
   }
 
   /** When the last backup of it that this node knows of was begun. */

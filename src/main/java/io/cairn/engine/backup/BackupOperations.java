@@ -69,6 +69,16 @@ public final class BackupOperations {
     return context.facts(node).filter(BackupScript.file()::isIn).isPresent();
   }
 
+  /**
+   * The nodes that have the layer and use it. {@link Context#activeOn} also names those that only
+   * have what is below it.
+   */
+  public static List<NodeName> activeOn(Layer layer, Context context) {
+    return context.activeOn(layer).stream()
+        .filter(context.cluster().nodesOf(layer)::contains)
+        .toList();
+  }
+
   /** Makes backups of them now, each where it is in use. */
   public static List<Step> run(List<Layer> layers, Context context) {
     return each(layers, "run", "Back up ", context);
@@ -82,7 +92,7 @@ public final class BackupOperations {
   private static List<Step> each(List<Layer> layers, String verb, String says, Context context) {
     List<Step> steps = new ArrayList<>();
     for (Layer layer : layers) {
-      for (NodeName node : context.activeOn(layer)) {
+      for (NodeName node : activeOn(layer, context)) {
         String source = new Item(layer).source(node, context);
         steps.add(
             Step.layer(layer.name(), verb + "-backup", node)

@@ -35,7 +35,12 @@ record BackupRules(Context context, Backup backup) {
   private static final String LIVE = "live: ";
 
   List<Finding> all() {
-    return context.cluster().nodes().keySet().stream().flatMap(node -> on(node).stream()).toList();
+    return context.cluster().nodes().keySet().stream()
+        .flatMap(
+            node ->
+                Stream.concat(
+                    on(node).stream(), new SnapshotSpace(context, backup, node).findings()))
+        .toList();
   }
 
   /** What is in use on that node, and backed up from there. */

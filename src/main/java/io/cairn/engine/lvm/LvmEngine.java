@@ -126,6 +126,17 @@ public final class LvmEngine implements Engine {
     return Engine.super.size(layer, node, context).or(() -> expected(layer, node, context));
   }
 
+  @Override
+  public Optional<Size> unallocated(Layer layer, NodeName node, Context context) {
+    return context
+        .facts(node)
+        .filter(_ -> layer instanceof Layer.VolumeGroup)
+        .map(LvmFacts::of)
+        .flatMap(facts -> Room.of(GroupLayers.of(layer, context.cluster()), node, context, facts))
+        .filter(Room::fits)
+        .map(room -> room.left().size());
+  }
+
   /** What is there gets the size that is declared, a smaller one only where that can be proved. */
   @Override
   public Optional<Size> sizeGrown(Layer layer, NodeName node, Context context) {

@@ -1,0 +1,91 @@
+package io.cairn.engine.backup;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.Finding;
+import io.cairn.graph.Backup;
+import io.cairn.graph.Below;
+import io.cairn.graph.Extents;
+import io.cairn.graph.FileSystemFormat;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import io.cairn.graph.Size;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Whether the volume groups of a node can hold the snapshots of its backups. All begin in the same
+ * minute, and after a failover one node has them all.
+ */
+record SnapshotSpace(Context context, Backup backup, NodeName node) {
+  /** The script asks for {@code --extents 20%ORIGIN} (lvcreate(8)). */
+  private static final int FIFTH = 5;
+
+  Stream<Finding> findings() {
+    // one that is there has taken its space, and would be counted twice
+    if (context.facts(node).map(BackupFacts::of).filter(seen -> !seen.hasSnapshot()).isEmpty()) {
+      return Stream.of();
+    }
+    List<Layer> volumes =
+        BackupPlanner.on(node, context.cluster(), backup).stream()
+            .flatMap(item -> thickVolumes(item.layer()))
+            .toList();
+    return volumes.stream()
+        .flatMap(this::below)
+        .filter(Layer.VolumeGroup.class::isInstance)
+        .distinct()
+        .flatMap(
+            group ->
+                check(
+                    group,
+                    volumes.stream()
+                        .filter(volume -> below(volume).anyMatch(group::equals))
+                        .toList())
+                    .stream());
+  }
+
+  /** The one of which a snapshot is taken; none where Btrfs or a thin pool provides it. */
+  private Stream<Layer> thickVolumes(Layer layer) {
+    return switch (layer) {
+      case Layer.LogicalVolume _ -> Stream.of(layer);
+      case Layer.FileSystem files when files.format() == FileSystemFormat.BTRFS -> Stream.of();
+      case Layer.FileSystem _, Layer.Drbd _, Layer.Machine _ ->
+          below(layer).flatMap(this::thickVolumes);
+      case Layer _ -> Stream.of();
+    };
+  }
+
+  private Stream<Layer> below(Layer layer) {
+    return context.cluster().allBelow(layer, node).stream()
+        .flatMap(
+            ground ->
+                ground instanceof Below.OnLayer(var name)
+                    ? Stream.of(context.cluster().layer(name))
+                    : Stream.of());
+  }
+
+  private Optional<Finding> check(Layer group, List<Layer> volumes) {
+    Size needed =
+        volumes.stream()
+            .flatMap(volume -> context.sizeGrown(new Below.OnLayer(volume.name()), node).stream())
+            .map(size -> Extents.holding(new Size(size.bytes() / FIFTH)))
+            .reduce(Extents.NONE, Extents::plus)
+            .size();
+    String names =
+        volumes.stream().map(volume -> volume.name().text()).collect(Collectors.joining(", "));
+    return context
+        .engines()
+        .of(group)
+        .unallocated(group, node, context)
+        .filter(free -> free.compareTo(needed) < 0)
+        .map(
+            free ->
+                Finding.warning("BACKUP-09", "No space for the snapshots of backups")
+                    .at(node + ": " + group.name())
+                    .saw(free + " free", needed + ", a fifth of " + names)
+                    .because(
+                        "Without a snapshot the data is read while it changes: a database or a VM may not start from that backup.",
+                        "Add a disk to the volume group, or make its volumes smaller."));
+  }
+}

@@ -1,0 +1,113 @@
+package io.cairn.engine.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cairn.engine.BackupCopy;
+import io.cairn.engine.Context;
+import io.cairn.engine.Finding;
+import io.cairn.engine.ManagedFile;
+import io.cairn.engine.Stack;
+import io.cairn.engine.Step;
+import io.cairn.engine.lvm.LvmEngine;
+import io.cairn.graph.LayerName;
+import io.cairn.operate.Restoration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Volumes in a group that each of two nodes has for itself, on a disk of 1 GiB. */
+class BackupNodesTest {
+  private static final String ONE = "raw: { type: lv, over: vg, size: 16M, nodes: [n1] }";
+  private static final String BOTH = "raw: { type: lv, over: vg, size: 16M }";
+
+  @Test
+  void aVolumeIsBackedUpOnlyOnItsNodes() {
+    Stack stack = stack(ONE);
+    assertThat(nodes(BackupOperations.run(List.of(stack.layer("raw")), stack.context())))
+        .containsExactly("n1");
+  }
+
+  @Test
+  void aVolumeIsRestoredOnlyOnItsNodes() {
+    assertThat(restoredOn(ONE, "latest")).containsExactly("n1");
+  }
+
+  @Test
+  void eachNodeGetsItsOwnLatestBackup() {
+    assertThat(restoredOn(BOTH, "latest")).containsExactly("n1", "n2");
+  }
+
+  @Test
+  void theBackupOfOneNodeIsNotWrittenOverTheVolumeOfAnother() {
+    assertThat(restoredOn(BOTH, "22222222abcd")).containsExactly("n2");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "size: 100%                | size: 16M, backup: false | 2",
+        "size: 100%, backup: false | size: 16M, backup: false | 0",
+        "size: 800M                | size: 16M                | 0",
+        "size: 448M                | size: 448M               | 2",
+        "size: 448M                | size: 448M, nodes: [n1]  | 1",
+        "size: 448M                | size: 448M, backup: false | 0"
+      })
+  void aGroupNeedsSpaceForAllSnapshotsAtOnce(String first, String second, int warnings) {
+    Context context =
+        stack(
+                "a: { type: lv, over: vg, %s }\n  b: { type: lv, over: vg, %s }"
+                    .formatted(first, second))
+            .context();
+    assertThat(new BackupEngine().check(context))
+        .map(Finding::code)
+        .hasSize(warnings)
+        .allMatch("BACKUP-09"::equals);
+  }
+
+  @Test
+  void aRunningBackupIsNotCountedAgainstItself() {
+    Stack stack = stack("a: { type: lv, over: vg, size: 100% }");
+    stack.node("n1").reply(BackupFacts.NAME, "snapshot yes");
+    assertThat(new BackupEngine().check(stack.context()))
+        .map(Finding::place)
+        .containsExactly("n2: vg");
+  }
+
+  private static List<String> restoredOn(String layer, String id) {
+    Stack stack = stack(layer);
+    BackupCopy ofSecond =
+        new BackupCopy(new LayerName("raw"), "22222222", Instant.EPOCH, Optional.of("n2"), true);
+    var prospect =
+        (Restoration.Prospect.Possible)
+            Restoration.of(stack.layer("raw"), id, stack.context(), () -> List.of(ofSecond));
+    return nodes(prospect.whole().steps());
+  }
+
+  private static List<String> nodes(List<Step> steps) {
+    return steps.stream().map(step -> step.node().text()).distinct().sorted().toList();
+  }
+
+  private static Stack stack(String layers) {
+    Stack stack =
+        Stack.file(
+                """
+                cluster: c
+                nodes: { n1: { ssh: root@10.1.0.5 }, n2: { ssh: root@10.1.0.6 } }
+                layers:
+                  vg: { type: vg, over: /dev/vdb }
+                  %s
+                backup: { to: /mnt/backup }
+                """
+                    .formatted(layers))
+            .with(new LvmEngine());
+    String script = ((ManagedFile.Content.Whole) BackupScript.file().content()).text();
+    for (String node : List.of("n1", "n2")) {
+      stack.node(node).disk("/dev/vdb", "1G").file(BackupScript.PATH, script);
+    }
+    return stack;
+  }
+}
