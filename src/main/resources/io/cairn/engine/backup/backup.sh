@@ -251,7 +251,7 @@ let_go() {
   until [ -z "$covered" ] || umount --recursive "$from" 2> /dev/null || [ $waited -ge 20 ]; do
     waited=$((waited + 1)); sleep 1
   done
-  # --recursive also unmounts what the snapshot has covered (umount(8), since 2.37), and the restore test needs that
+  # --recursive may also unmount what the snapshot has covered (umount(8), since 2.37), and the restore test needs that
   [ -z "$covered" ] || mountpoint --quiet -- "$from" || mount --bind "$live" "$from" || :
   covered=''
   clean || :
@@ -333,6 +333,9 @@ back_up() {
   trap let_go EXIT
   if [ -d "$from" ]; then read=read_files; hold_files; [ -z "$covered" ] || take_inventory
   else read=read_device; copy_volume "$from"; fi
+  # asked of the snapshot, for a restore may have begun meanwhile
+  [ ! -e "$from/.cairn/restore/begun" ] ||
+    fail "a restore in $from is running, or was interrupted; to repeat it: cairn backup restore $layer --in-place"
   out=$run/$layer.out
   : > "$out"
   rm -f "$run/$layer.short"

@@ -131,7 +131,8 @@ pattern() { printf '%s\n' "$1" | sed 's/[[\\]/\\&/g'; }
 # enough: wherever that is cut off, the next call goes on.
 fetch() {
   open_work
-  if [ -e "$work/out" ]; then
+  # earlier versions wrote only "out"
+  if [ -e "$work/begun" ] || [ -e "$work/out" ]; then
     progress 'ending a restore that was cut off'
     wanted=$path path=$(cat "$work/path")
     swap
@@ -213,11 +214,13 @@ swap() {
   if [ -n "$path" ]; then
     inner=${path#"$mount"}
     (cd -P -- "$mount" && descend "${inner%/*}" create) || refuse "${path%/*} is not a directory, or is behind a symbolic link"
+    : > "$work/begun"
     [ -e "$work/out" ] || move_below "$mount" "$kept" "$inner"
     : > "$work/out"
     move_below "$fetched" "$mount" "$inner"
     [ ! -e "$fetched$inner" ] || refuse "$path is in the way of what was fetched; move it away, and restore again"
   else
+    : > "$work/begun"
     [ -e "$work/out" ] || find "$mount" -mindepth 1 -maxdepth 1 ! -name .cairn ! -name lost+found -exec mv -t "$kept" -- {} +
     : > "$work/out"
     find "$fetched" -mindepth 1 -maxdepth 1 ! -name lost+found -exec mv -t "$mount" -- {} +
@@ -230,6 +233,8 @@ swap() {
     cp --archive --no-target-directory -- "$fetched" "$mount"
   fi
   sync --file-system -- "$mount"
+  # first, or an interruption would leave the marks without what is needed to go on
+  rm -f -- "$work/begun" "$work/out"
   rm -r -f -- "$work"
   progress "what was there is in $mount/.cairn/$name"
 }
