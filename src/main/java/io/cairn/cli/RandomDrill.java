@@ -19,6 +19,7 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 
 /**
  * {@code cairn drill --random}. It takes no lock on the nodes, for the commands that it draws do.
@@ -83,7 +84,9 @@ record RandomDrill(Session session, Layer.Drbd resource, Layer.FileSystem data, 
         cluster.nodesOf(resource).stream().filter(node -> !node.equals(active)).toList();
     Sequence sequence =
         Sequence.draw(
-            seed, new Sequence.Machines(active, standby.getFirst(), cluster.policy().witness()));
+            seed,
+            new SplittableRandom(seed)::nextInt,
+            new Sequence.Machines(active, standby.getFirst(), cluster.policy().witness()));
     System.out.printf("Seed %d, with %s active on %s:%n", seed, resource.name(), active);
     Lab lab = new Lab(cluster.name(), LabPlaces.ofUser(System.getenv()), _ -> {});
     SequenceRun.Setting setting =

@@ -35,7 +35,8 @@ public record Event(Kind kind, NodeName node, NodeName other, Optional<Duration>
     }
   }
 
-  static Event of(Kind kind, NodeName node) {
+  /** One after which the cluster is given time. */
+  public static Event of(Kind kind, NodeName node) {
     return between(kind, node, node);
   }
 

@@ -23,8 +23,9 @@ public record Sample(NodeName node, long at, String boot, String flags, String s
     return """
         read -r boot < /proc/sys/kernel/random/boot_id
         minor=$(drbdadm sh-minor %1$s)
-        for n in 1 2 3 4 5 6 7 8 9 10; do
-          case $(corosync-quorumtool -s 2> /dev/null) in *'Quorate:          Yes'*) flags=quorate ;; *) flags=alone ;; esac
+        for n in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do
+          [ $((n %% 5)) != 1 ] || quorum=$(corosync-quorumtool -s 2> /dev/null)
+          case $quorum in *'Quorate:          Yes'*) flags=quorate ;; *) flags=alone ;; esac
           [ ! -e /run/cairn/pacemaker/member ] || flags=$flags,member
           [ ! -s /var/lib/cairn/pacemaker/behind/%1$s ] || flags=$flags,bans
           [ ! -e /proc/drbd ] || while read -r key state; do

@@ -26,6 +26,11 @@ public record Samples(List<Sample> all) {
     return of(node).reversed().stream().findFirst().filter(sample -> now - sample.at() < RECENT);
   }
 
+  /** Since the node's last sample. */
+  public Duration silence(NodeName node, long now) {
+    return Duration.ofNanos(now - of(node).getLast().at());
+  }
+
   /**
    * Whether the node has quorum and proof that its replica is current. Only DRBD's metadata keep
    * such a proof across a boot.
@@ -69,9 +74,10 @@ public record Samples(List<Sample> all) {
     return last;
   }
 
-  /** Whether that node's replica has been in sync for long enough to begin. */
+  /** Whether the node is a member, and its replica has been in sync for a while. */
   public boolean isSettled(NodeName node) {
-    return settledInSync(of(node)).isPresent();
+    List<Sample> last = of(node).reversed().stream().limit(SETTLED).toList();
+    return last.stream().allMatch(Sample::isMember) && settledInSync(last).isPresent();
   }
 
   private List<Sample> of(NodeName node) {

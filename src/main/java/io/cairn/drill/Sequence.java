@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
 /** Outages, repairs and commands that are drawn from a seed, and leave everything repaired. */
@@ -29,22 +29,20 @@ public record Sequence(long seed, List<Event> events) {
   }
 
   /** The machines, by their parts when the sequence begins. */
-  public record Machines(NodeName active, NodeName standby, Optional<NodeName> witness) {
-    /** The two with a replica. */
-    public List<NodeName> members() {
-      return List.of(active, standby);
-    }
-  }
+  public record Machines(NodeName active, NodeName standby, Optional<NodeName> witness) {}
 
-  /** The same seed gives the same events. */
-  public static Sequence draw(long seed, Machines machines) {
-    SplittableRandom random = new SplittableRandom(seed);
+  /**
+   * The same seed gives the same events.
+   *
+   * @param random draws a number below its argument, from that seed
+   */
+  public static Sequence draw(long seed, IntUnaryOperator random, Machines machines) {
     List<Event> events = new ArrayList<>(opening(seed, machines));
-    int length = random.nextInt(2, 5);
+    int length = 2 + random.applyAsInt(3);
     while (events.size() < length) {
       List<Event> possible = possible(repairs(events), machines);
-      Event next = possible.get(random.nextInt(possible.size()));
-      events.add(random.nextInt(3) == 0 ? next.followedAfter(random.nextInt(40)) : next);
+      Event next = possible.get(random.applyAsInt(possible.size()));
+      events.add(random.applyAsInt(3) == 0 ? next.followedAfter(random.applyAsInt(40)) : next);
     }
     List<Event> repairs = repairs(events);
     // all at once, except that a command needs its nodes
@@ -102,7 +100,7 @@ public record Sequence(long seed, List<Event> events) {
 
   private static List<Event> possible(List<Event> repairs, Machines machines) {
     List<NodeName> running =
-        machines.members().stream()
+        Stream.of(machines.active(), machines.standby())
             .filter(node -> !repairs.contains(Event.of(POWER_ON, node)))
             .toList();
     List<Event> all = new ArrayList<>();

@@ -30,6 +30,9 @@ public final class SequenceRun implements AutoCloseable {
   /** For a replica without proof to be promoted by mistake. */
   private static final Duration IDLE = Duration.ofSeconds(45);
 
+  /** Longer than a BMC takes from "off" to "on". */
+  private static final Duration LEFT_OFF = Duration.ofSeconds(90);
+
   /**
    * The lab and its cluster.
    *
@@ -88,13 +91,22 @@ public final class SequenceRun implements AutoCloseable {
   /** At the first thing that is wrong it stops, and leaves the lab as it is then. */
   public SequenceResult follow(Sequence sequence) {
     Optional<String> wrong =
-        await(Duration.ofMinutes(2), () -> isServed() && nodes.stream().allMatch(samples()::isSettled))
+        await(Duration.ofMinutes(2), () -> isSettled() && isServed())
             ? Optional.empty()
-            : Optional.of("No answer before the first event: does each service listen on its floating IP?");
+            : Optional.of(
+                "No answer before the first event: does each service listen on its floating IP?");
     for (int done = 1; done <= sequence.events().size() && wrong.isEmpty(); done++) {
       wrong = happen(sequence, done);
     }
-    if (wrong.isEmpty() && !await(limit, () -> isServed() && isWhole(site.glance()))) {
+    // a survey takes an emulated node's processor from its recovery: so the samples go first
+    if (wrong.isEmpty()
+        && !Drills.await(
+            limit,
+            Duration.ofSeconds(10),
+            () -> {
+              nodes.forEach(this::keepPowered);
+              return isSettled() && isWhole(site.glance()) && isServed();
+            })) {
       wrong = Optional.of("With everything repaired, the cluster did not become healthy.");
     }
     close();
@@ -141,6 +153,7 @@ public final class SequenceRun implements AutoCloseable {
         () -> nodes.stream().anyMatch(mustServe.or(hasPower.and(node -> !isPresent(node))));
     long begun = System.nanoTime();
     while (!isServed()) {
+      nodes.stream().filter(hasPower).forEach(this::keepPowered);
       if (!await(IDLE, () -> isOpen.getAsBoolean() || isServed())) {
         setting.progress().accept("  no service: no node has quorum and a current replica");
         return Optional.empty();
@@ -155,6 +168,17 @@ public final class SequenceRun implements AutoCloseable {
     }
     setting.progress().accept("  served by " + writer.answers().last().orElseThrow());
     return Optional.empty();
+  }
+
+  /** A fenced node stays off if its peer dies before powering it on: then a person does that. */
+  private void keepPowered(NodeName node) {
+    if (samples().silence(node, System.nanoTime()).compareTo(LEFT_OFF) > 0) {
+      setting.cause().accept(Event.of(Event.Kind.POWER_ON, node));
+    }
+  }
+
+  private boolean isSettled() {
+    return nodes.stream().allMatch(samples()::isSettled);
   }
 
   private boolean isWhole(Context now) {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -16,12 +17,14 @@ class SequenceTest {
           new NodeName("db1"), new NodeName("db2"), Optional.of(new NodeName("arbiter")));
 
   private static List<Sequence> seeds(int last) {
-    return LongStream.rangeClosed(1, last).mapToObj(seed -> Sequence.draw(seed, MACHINES)).toList();
+    return LongStream.rangeClosed(1, last)
+        .mapToObj(seed -> Sequence.draw(seed, new SplittableRandom(seed)::nextInt, MACHINES))
+        .toList();
   }
 
   @Test
   void theFirstSeedBringsTheStaleReplicaBackAlone() {
-    assertThat(Sequence.draw(1, MACHINES).events().stream().map(Event::text))
+    assertThat(seeds(1).getFirst().events().stream().map(Event::text))
         .startsWith(
             "db2 loses power, with its BMC", "db1 loses power, with its BMC", "db2 is powered on");
   }
