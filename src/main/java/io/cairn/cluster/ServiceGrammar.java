@@ -105,7 +105,8 @@ final class ServiceGrammar {
                       + " there before.",
                   "Takes the unit out of the boot, and has it follow its data instead: started"
                       + " after it is mounted, stopped before it is unmounted.",
-                  "Compares the numbers of the users whose files are there with those on the other"
+                  "Creates the users of well-known packages with the same UID and GID on all nodes.",
+                  "Compares the UIDs and GIDs that own its files with those on the other"
                       + " nodes."),
               List.of(
                   "A file system that several nodes have each for itself.",

@@ -69,7 +69,8 @@ public record Condition(String what) implements Comparable<Condition> {
   }
 
   /**
-   * A setting of the node itself: {@code packages}, {@code network}, {@code hosts}, {@code time}.
+   * A setting of the node itself: {@code accounts}, {@code packages}, {@code network}, {@code
+   * hosts}, {@code time}.
    */
   public static Condition node(String aspect, NodeName node) {
     return new Condition(aspect + " set on " + node);

@@ -47,7 +47,8 @@ final class PackagePlanner {
 
   /**
    * Everything else, on every node, waits for it: whether a package can be had shows only when it
-   * is fetched, and where it cannot, nothing else shall have been changed.
+   * is fetched, and where it cannot, nothing else shall have been changed. Only the accounts of
+   * services come first, before a package takes their ids.
    */
   private static Step.Builder install(
       Cluster cluster, NodeName node, SequencedSet<String> missing, NodeFacts facts) {
@@ -57,6 +58,7 @@ final class PackagePlanner {
                 "Install " + String.join(", ", missing),
                 missing.size() == 1 ? "it is not installed" : "they are not installed")
             .runs(commands(missing, facts))
+            .needs(Condition.node("accounts", node))
             .check(installed(missing));
     cluster.nodes().keySet().forEach(other -> step.provides(Condition.node("packages", other)));
     return step;

@@ -17,8 +17,10 @@ import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.Opening;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Services of the system's own packages. */
 public final class ServiceEngine implements Engine, Monitored {
@@ -73,7 +75,14 @@ public final class ServiceEngine implements Engine, Monitored {
     if (ServiceTrial.isOn(node, context.cluster())) {
       ServiceTrial.install(node, facts).ifPresent(steps::add);
     }
+    Set<String> created = new HashSet<>();
     for (Layer.Service layer : ServiceProbes.only(context.cluster().bottomUpOn(node))) {
+      if (!ServiceFacts.of(layer, facts).missing().isEmpty()) {
+        // several services may share an account
+        Accounts.of(layer, context).steps(node).stream()
+            .filter(step -> created.add(step.id()))
+            .forEach(steps::add);
+      }
       steps.addAll(new ServicePlanner(layer, node, context).steps(facts));
     }
     return steps;

@@ -4,9 +4,7 @@ import io.cairn.engine.NodeFacts;
 import io.cairn.engine.ReadyState;
 import io.cairn.engine.Reply;
 import io.cairn.graph.Layer;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * What one node answered about one service.
@@ -16,8 +14,6 @@ import java.util.Map;
  * @param ready whether it does what {@code ready} asks; only a running one is asked
  * @param triggers the sockets, timers and paths that start it and do not follow it yet
  * @param missing its packages that are not installed
- * @param owners who owns its data, by number; nobody where that is not mounted there
- * @param users the numbers of the system's own users there
  */
 record ServiceFacts(
     String unitState,
@@ -26,13 +22,11 @@ record ServiceFacts(
     ReadyState ready,
     List<String> triggers,
     List<String> missing,
-    Map<String, String> owners,
-    Map<String, String> users) {
+    Ids users,
+    Ids groups) {
   ServiceFacts {
     triggers = List.copyOf(triggers);
     missing = List.copyOf(missing);
-    owners = Map.copyOf(owners);
-    users = Map.copyOf(users);
   }
 
   static ServiceFacts of(Layer.Service layer, NodeFacts facts) {
@@ -51,8 +45,8 @@ record ServiceFacts(
         layer.packages().stream()
             .filter(name -> !facts.system().packages().containsKey(name))
             .toList(),
-        numbers(lines, "owner"),
-        numbers(lines, "user"));
+        Ids.parse(IdKind.USER, lines),
+        Ids.parse(IdKind.GROUP, lines));
   }
 
   private static String first(List<String[]> lines, String word) {
@@ -63,12 +57,11 @@ record ServiceFacts(
         .orElse("");
   }
 
-  private static Map<String, String> numbers(List<String[]> lines, String word) {
-    Map<String, String> numbers = new LinkedHashMap<>();
-    lines.stream()
-        .filter(line -> line.length == 3 && line[0].equals(word))
-        .forEach(line -> numbers.put(line[1], line[2]));
-    return numbers;
+  Ids ids(IdKind kind) {
+    return switch (kind) {
+      case USER -> users;
+      case GROUP -> groups;
+    };
   }
 
   boolean isUp() {

@@ -90,7 +90,7 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
         Step.layer(layer.name(), "install", node)
             .says("Install " + String.join(", ", packages), "it is not installed")
             .runs(Command.script(script.toString()))
-            .needs(Condition.node("packages", node))
+            .needs(Condition.node("packages", node), Condition.node("accounts", node))
             .needs(context.belowReady(layer, node))
             .provides(installed());
     if (isWanted()) {

@@ -32,8 +32,6 @@ final class ServiceProbes {
     return List.copyOf(probes);
   }
 
-  // ids below 1000 are given out by each node itself as packages ask for them (Debian Policy,
-  // 9.2.2)
   private static String script(Layer.Service layer, Cluster cluster) {
     StringBuilder script =
         new StringBuilder(
@@ -51,13 +49,7 @@ final class ServiceProbes {
     if (!Units.startsAtBoot(layer, cluster)) {
       script.append(new ServiceTriggers(layer, cluster).probe());
     }
-    ServiceUnit.mounts(layer, cluster)
-        .forEach(
-            mount ->
-                script.append(
-                    "! mountpoint -q %1$s || find %1$s -xdev -maxdepth 2 -uid -1000 -uid +0 -printf 'owner %%u %%U\\n' | sort -u\n"
-                        .formatted(Shell.quote(mount.mount()))));
-    script.append("awk -F : '$3 > 0 && $3 < 1000 { print \"user\", $1, $3 }' /etc/passwd");
+    script.append(Ids.probe(layer, ServiceUnit.mounts(layer, cluster)));
     return script.toString();
   }
 

@@ -8,9 +8,7 @@ import io.cairn.engine.LayerState;
 import io.cairn.engine.NodeFacts;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** How a service is on its nodes, and what will keep it from running on another. */
@@ -103,41 +101,7 @@ record ServiceStates(Layer.Service layer, Context context) {
     return new LayerState(layer.name(), node, health, activity, detail, Optional.empty(), findings);
   }
 
-  /** Files belong to numbers, which each node gives out by itself. */
   List<Finding> findings() {
-    List<Finding> findings = new ArrayList<>();
-    for (NodeName active : context.activeOn(layer)) {
-      Map<String, String> owners = seen(active).map(ServiceFacts::owners).orElse(Map.of());
-      for (NodeName other : context.cluster().nodesOf(layer)) {
-        Map<String, String> users = seen(other).map(ServiceFacts::users).orElse(Map.of());
-        owners.forEach(
-            (user, number) -> {
-              String there = users.getOrDefault(user, number);
-              if (!there.equals(number)) {
-                findings.add(otherNumber(other, user, there, number));
-              }
-            });
-      }
-    }
-    return findings;
-  }
-
-  private Optional<ServiceFacts> seen(NodeName node) {
-    return context.facts(node).map(facts -> ServiceFacts.of(layer, facts));
-  }
-
-  private static Finding otherNumber(NodeName node, String user, String there, String number) {
-    return Finding.warning("SERVICE-01", "A user with another number than its files")
-        .at(node + ": " + user)
-        .saw(
-            "%s has the number %s there, and its files that of %s".formatted(user, there, number),
-            "the same number on all nodes")
-        .because(
-            "The service could not read its data on " + node + ".",
-            """
-            On %1$s, where it does not run:
-              usermod --uid %3$s %2$s
-              find / -xdev -user %4$s -exec chown --no-dereference %2$s {} +"""
-                .formatted(node, user, number, there));
+    return new IdRules(Accounts.of(layer, context), context).findings();
   }
 }

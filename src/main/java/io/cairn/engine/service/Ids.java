@@ -1,0 +1,77 @@
+package io.cairn.engine.service;
+
+import io.cairn.engine.Shell;
+import io.cairn.graph.Layer;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The UIDs, or the GIDs, that one node reported, each by the name of its account.
+ *
+ * @param accounts the node's own
+ * @param owners those that own the service's files; empty where these are not mounted
+ * @param data the owner of each {@link KnownAccount#data} that is mounted and is not root's,
+ *     whichever account has that id on the node
+ */
+record Ids(Map<String, Long> accounts, Map<String, Long> owners, Map<String, Long> data) {
+  Ids {
+    accounts = Map.copyOf(accounts);
+    owners = Map.copyOf(owners);
+    data = Map.copyOf(data);
+  }
+
+  /** Shell that prints lines of a word, a name and an id. */
+  static String probe(Layer.Service layer, List<Layer.FileSystem> mounts) {
+    StringBuilder script = new StringBuilder();
+    List<KnownAccount> known = KnownAccount.of(layer);
+    for (Layer.FileSystem mount : mounts) {
+      script.append(
+          """
+          if mountpoint -q %1$s; then
+            find %1$s -xdev -maxdepth 2 -printf 'owner %%u %%U\\nowner-group %%g %%G\\n' | sort -u
+          """
+              .formatted(Shell.quote(mount.mount())));
+      for (KnownAccount account : known) {
+        if ((account.data() + "/").startsWith(mount.mount() + "/")) {
+          script.append(
+              "  [ ! -d %1$s ] || stat --printf='data %2$s %%u\\ndata-group %2$s %%g\\n' %1$s\n"
+                  .formatted(account.data(), account.name()));
+        }
+      }
+      script.append("fi\n");
+    }
+    String names = known.stream().map(KnownAccount::name).collect(Collectors.joining(" "));
+    return script + accounts("user", "passwd", names) + "\n" + accounts("group", "group", names);
+  }
+
+  // a directory service is asked by name only: it may hold any number of accounts
+  private static String accounts(String word, String database, String names) {
+    String print = "awk -F : '{ print \"%s\", $1, $3 }'".formatted(word);
+    return names.isEmpty()
+        ? print + " /etc/" + database
+        : "getent %1$s %2$s | %3$s /etc/%1$s -".formatted(database, names, print);
+  }
+
+  static Ids parse(IdKind kind, List<String[]> lines) {
+    String suffix = kind == IdKind.USER ? "" : "-group";
+    return new Ids(
+        ids(lines, kind.noun), ids(lines, "owner" + suffix), ids(lines, "data" + suffix));
+  }
+
+  private static Map<String, Long> ids(List<String[]> lines, String word) {
+    Map<String, Long> ids = new TreeMap<>();
+    lines.stream()
+        .filter(line -> line.length == 3 && line[0].equals(word))
+        .filter(line -> line[2].matches("[1-9][0-9]{0,9}"))
+        .forEach(line -> ids.putIfAbsent(line[1], Long.parseLong(line[2])));
+    return ids;
+  }
+
+  /** Whether no other account has that id. */
+  boolean isFreeFor(String name, long id) {
+    return accounts.entrySet().stream()
+        .noneMatch(other -> other.getValue() == id && !other.getKey().equals(name));
+  }
+}
