@@ -43,6 +43,9 @@ public final class AptCommands {
           + Shell.join(List.of("env", "DEBIAN_FRONTEND=noninteractive"))
           + " dpkg --force-confdef --force-confold --configure --pending; fi";
 
+  /** Where a node may have a {@code dpkg} that apt runs in place of the real one. */
+  public static final String WRAPPERS = "/usr/local/lib/cairn/apt";
+
   private AptCommands() {}
 
   /**

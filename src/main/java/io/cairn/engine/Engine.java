@@ -237,6 +237,11 @@ public interface Engine {
     return false;
   }
 
+  /** What has to be in place on the node before its packages are upgraded. */
+  default List<Step> beforeUpgrade(NodeName node, Context context) {
+    return List.of();
+  }
+
   /** What others have to reach on that node, for its layers to work. */
   default List<Opening> openings(NodeName node, Context context) {
     return List.of();

@@ -69,6 +69,15 @@ public record Upgrade(Site site, NodeName node) {
 
   /** The plan that installs them. */
   public Plan packages() {
+    Context context = site.survey();
+    List<Step> before =
+        context.engines().all().stream()
+            .flatMap(engine -> engine.beforeUpgrade(node, context).stream())
+            .toList();
+    return Plan.of(before).then(upgrade());
+  }
+
+  private Plan upgrade() {
     return one(
         Step.node("packages", "upgrade", node)
             .says("Bring its packages up to date", "there are newer ones")
@@ -76,6 +85,7 @@ public record Upgrade(Site site, NodeName node) {
             .effect(Effect.DISRUPTIVE)
             .runs(
                 Command.script(AptCommands.PATIENTLY),
+                Command.script("PATH=" + AptCommands.WRAPPERS + ":$PATH"),
                 Command.script(AptCommands.MENDING),
                 Command.script(Shell.join(UPGRADE)),
                 // as after an installation: what the packages' own scripts wrote

@@ -75,6 +75,7 @@ public final class ServiceEngine implements Engine, Monitored {
     if (ServiceTrial.isOn(node, context.cluster())) {
       ServiceTrial.install(node, facts).ifPresent(steps::add);
     }
+    DpkgWrapper.install(node, facts, context.cluster()).ifPresent(steps::add);
     Set<String> created = new HashSet<>();
     for (Layer.Service layer : ServiceProbes.only(context.cluster().bottomUpOn(node))) {
       if (!ServiceFacts.of(layer, facts).missing().isEmpty()) {
@@ -86,6 +87,15 @@ public final class ServiceEngine implements Engine, Monitored {
       steps.addAll(new ServicePlanner(layer, node, context).steps(facts));
     }
     return steps;
+  }
+
+  @Override
+  public List<Step> beforeUpgrade(NodeName node, Context context) {
+    return context
+        .facts(node)
+        .flatMap(facts -> DpkgWrapper.install(node, facts, context.cluster()))
+        .stream()
+        .toList();
   }
 
   @Override

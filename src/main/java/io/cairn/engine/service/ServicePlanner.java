@@ -77,7 +77,7 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
     if (isWanted() || mounts.isEmpty()) {
       script.append("sh -eu -c ");
     } else {
-      script.append("unshare --mount --propagation private -- sh -eu -c ");
+      script.append("unshare --mount --propagation slave -- sh -eu -c ");
       StringBuilder aside = new StringBuilder();
       mounts.forEach(
           mount ->
@@ -235,6 +235,7 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
                 rm --force -- %2$s
                 systemctl daemon-reload"""
                     .formatted(Shell.quote(layer.unit()), Shell.quote(ServiceUnit.path(layer)))))
+        .runs(Command.script(DpkgWrapper.REMOVE))
         .provides(Condition.stopped(layer.name(), node), Condition.gone(layer.name(), node))
         .build();
   }

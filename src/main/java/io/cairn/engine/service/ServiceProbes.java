@@ -29,6 +29,9 @@ final class ServiceProbes {
     if (ServiceTrial.isOn(node, cluster)) {
       probes.add(ServiceTrial.file().probe());
     }
+    if (DpkgWrapper.isOn(node, cluster)) {
+      DpkgWrapper.FILES.forEach(file -> probes.add(file.probe()));
+    }
     return List.copyOf(probes);
   }
 
