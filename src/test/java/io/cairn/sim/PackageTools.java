@@ -24,9 +24,25 @@ final class PackageTools {
       for (String name : words.operands().subList(1, words.operands().size())) {
         install(call.server(), name);
       }
+    } else if (verb.equals("upgrade")) {
+      return upgrade(call.server(), words.has("--simulate"));
     } else if (!verb.equals("update")) {
       throw call.unknown();
     }
+    return Answer.ok();
+  }
+
+  private static Answer upgrade(Server server, boolean simulate) {
+    if (simulate) {
+      return Answer.out(
+          server.outdated.stream()
+              .map(name -> "Inst %1$s [1.0] (1.1)\nConf %1$s (1.1)\n".formatted(name))
+              .collect(Collectors.joining()));
+    }
+    if (!server.broken.isEmpty()) {
+      return Answer.fail(100, "E: Sub-process /usr/bin/dpkg returned an error code (1)");
+    }
+    server.outdated.clear();
     return Answer.ok();
   }
 
@@ -103,13 +119,17 @@ final class PackageTools {
     if (!Systemd.of(call.server()).isActive("chrony.service")) {
       return Answer.fail(1, "506 Cannot talk to daemon");
     }
-    return switch (call.arguments().getLast()) {
-      case "tracking" ->
-          Answer.line(
-              "0A00FE02,10.0.254.2,4,1763640000.0,0.000001,0.0,0.0,1.0,0.0,0.1,0.01,0.01,64.0,Normal");
-      case "sources" -> Answer.out(sources(call.server()));
-      default -> throw call.unknown();
-    };
+    StringBuilder out = new StringBuilder();
+    for (String report : call.words().operands()) {
+      out.append(
+          switch (report) {
+            case "tracking" ->
+                "0A00FE02,10.0.254.2,4,1763640000.0,0.000001,0.0,0.0,1.0,0.0,0.1,0.01,0.01,64.0,Normal\n";
+            case "sources" -> sources(call.server());
+            default -> throw call.unknown();
+          });
+    }
+    return Answer.out(out.toString());
   }
 
   private static String sources(Server server) {

@@ -62,6 +62,9 @@ final class PlainTools {
   // but a connection that was closed a moment ago lets go of it in real time, too
   private static Answer flock(Call call) {
     Call.Words words = call.words("--timeout");
+    if (words.has("--nonblock")) {
+      return new Answer.Real("/usr/lib/sim/real-flock", call.arguments());
+    }
     int seconds = words.value("--timeout").map(Integer::parseInt).orElse(3);
     return new Answer.Real(
         "/usr/lib/sim/real-flock",

@@ -1,5 +1,6 @@
 package io.cairn.sim;
 
+import io.cairn.cli.Typed;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
 import io.cairn.engine.Context;
@@ -85,6 +86,20 @@ final class Scenario implements AutoCloseable {
     written.add(outcome.toString());
     story.add(what + ": " + Story.brief(outcome));
     return outcome;
+  }
+
+  /** One run of the command line. */
+  Typed type(String... words) {
+    Cairn cairn = new Cairn(world, words[0]);
+    Typed typed =
+        Typed.run(
+            engines,
+            (node, claim) -> new SimHost(world, world.server(node.name().text()), cairn, claim),
+            words);
+    cairn.close();
+    written.add(typed.toString());
+    story.add(String.join(" ", words) + ": " + typed);
+    return typed;
   }
 
   /** In the place of the engine of that name, from now on. */

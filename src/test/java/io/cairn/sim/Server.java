@@ -19,6 +19,13 @@ final class Server {
   private final List<Disk> disks;
   private int disksSoFar;
   final Set<String> packages = new TreeSet<>();
+
+  /** The packages of which the archive has a newer version. */
+  final Set<String> outdated = new TreeSet<>();
+
+  /** Those whose maintainer script fails. */
+  final Set<String> broken = new TreeSet<>();
+
   final Set<String> immutable = new TreeSet<>();
   final Durability durability;
   private final DeviceFiles files = new DeviceFiles();

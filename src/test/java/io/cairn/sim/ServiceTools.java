@@ -24,6 +24,10 @@ final class ServiceTools {
   private static Answer run(Call call) {
     List<String> command =
         call.arguments().stream().dropWhile(word -> word.startsWith("--")).toList();
+    if (command.equals(List.of("systemctl", "reboot"))) {
+      call.server().world().rebootSoon(call.server());
+      return Answer.ok();
+    }
     String unit =
         call.arguments().stream()
             .filter(word -> word.startsWith("--unit="))

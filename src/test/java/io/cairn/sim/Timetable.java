@@ -1,5 +1,6 @@
 package io.cairn.sim;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ final class Timetable {
   private final World world;
   private final RandomGenerator chance;
   private final Map<Server, Integer> powerOn = new LinkedHashMap<>();
+  private final List<Server> rebooting = new ArrayList<>();
   private int heal;
 
   Timetable(World world, RandomGenerator chance) {
@@ -30,6 +32,10 @@ final class Timetable {
     powerOn.remove(server);
   }
 
+  void reboot(Server server) {
+    rebooting.add(server);
+  }
+
   void partition() {
     heal = 1 + chance.nextInt(8);
     world.replication().link(false);
@@ -37,6 +43,11 @@ final class Timetable {
 
   /** One script of Cairn later. */
   void next() {
+    for (Server server : rebooting) {
+      server.durability.syncAll();
+      world.losePower(server);
+    }
+    rebooting.clear();
     for (Server server : List.copyOf(powerOn.keySet())) {
       int left = powerOn.merge(server, -1, Integer::sum);
       if (left <= 0) {

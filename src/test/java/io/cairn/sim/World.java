@@ -232,6 +232,11 @@ final class World implements AutoCloseable {
     powerOn(server);
   }
 
+  /** It goes down before the next script of Cairn, with its files synced. */
+  void rebootSoon(Server server) {
+    timetable.reboot(server);
+  }
+
   /** The nodes do not reach each other until all is mended. */
   void part() {
     replication.link(false);
