@@ -1,6 +1,7 @@
 package io.cairn.cluster;
 
 import io.cairn.cluster.LayerType.Offer;
+import java.util.Map;
 
 /** What the file says of backups. */
 final class BackupGrammar {
@@ -9,25 +10,31 @@ final class BackupGrammar {
   static final int WEEKS = 8;
   static final int MONTHS = 12;
 
-  private static final Form KEEP =
+  /** The other name of each key of {@code keep}, as in restic's {@code --keep-daily}. */
+  static final Map<String, String> RESTIC_NAMES =
+      Map.of("days", "daily", "weeks", "weekly", "months", "monthly");
+
+  static final Form KEEP =
       Form.of(
           kept("days", DAYS, "For so many days the last backup of each."),
           kept("weeks", WEEKS, "For so many weeks the last backup of each."),
-          kept("months", MONTHS, "For so many months the last backup of each."));
+          kept("months", MONTHS, "For so many months the last backup of each."),
+          alias("days", DAYS),
+          alias("weeks", WEEKS),
+          alias("months", MONTHS));
 
   static final Form BACKUP =
       Form.of(
           Key.required(
               "to",
               new Shape.Text(TextRule.BACKUP_PLACE),
-              "An account on another server that takes files by SFTP, a bucket of an S3 service, or a"
-                  + " folder that every node has mounted.",
+              "The restic repository: on an SFTP server, in an S3 bucket, or in a directory that every node has mounted.",
               "sftp:cairn@backup.example.com:/srv/cairn"),
           Key.optional(
               "every",
               new Shape.Text(TextRule.TIME_OF_DAY),
               AT,
-              "When, each day, by the clock of the nodes.",
+              "When the daily backup starts, by the clock of the nodes. `daily` is the default time.",
               AT),
           Key.optional(
               "keep",
@@ -86,6 +93,14 @@ final class BackupGrammar {
         "none",
         "A command that runs before " + when + ". Where it fails, no backup is made.",
         "mysqldump --all-databases --result-file=/var/backups/all.sql");
+  }
+
+  private static Key alias(String name, int otherwise) {
+    return kept(resticName(name), otherwise, "restic's name for `" + name + "`.");
+  }
+
+  static String resticName(String name) {
+    return RESTIC_NAMES.getOrDefault(name, name);
   }
 
   private static Key kept(String name, int otherwise, String doc) {

@@ -6,6 +6,7 @@ import io.cairn.graph.Subnet;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -33,6 +34,27 @@ final class BoardChecks {
                                 .ifPresent(device -> one(name, node, device, vm(fence), known))));
   }
 
+  /**
+   * The node that was given that device before. A Redfish service may have several systems, but
+   * IPMI reaches whichever server its BMC belongs to.
+   */
+  private static Optional<String> claim(
+      String name, String device, String vm, Map<String, String> known) {
+    String host = host(device).toLowerCase(Locale.ROOT);
+    host = IpAddress.parse(host).map(IpAddress::toString).orElse(host);
+    boolean isIpmi = !device.contains("://");
+    String exact = isIpmi ? "ipmi " + host : device.replaceFirst("/$", "") + " " + vm;
+    Optional<String> same = Optional.ofNullable(known.putIfAbsent(exact, name));
+    if (!vm.isEmpty()) {
+      return same;
+    }
+    if (!isIpmi) {
+      known.putIfAbsent("redfish " + host, name);
+    }
+    String other = known.get((isIpmi ? "redfish " : "ipmi ") + host);
+    return same.or(() -> Optional.ofNullable(other).filter(node -> !node.equals(name)));
+  }
+
   private static Optional<Value.Word> device(Value.Fields fence) {
     return FailoverGrammar.DEVICE_KINDS.stream()
         .flatMap(kind -> fence.word(kind).stream())
@@ -46,7 +68,7 @@ final class BoardChecks {
 
   private void one(
       String name, Value.Fields node, Value.Word board, String vm, Map<String, String> known) {
-    String other = known.putIfAbsent(board.text().replaceFirst("/$", "") + " " + vm, name);
+    String other = claim(name, board.text(), vm, known).orElse(null);
     if (other != null) {
       problems.add(
           problems
@@ -56,7 +78,7 @@ final class BoardChecks {
     }
     Optional<IpAddress> at = IpAddress.parse(host(board.text()));
     List<IpAddress> own = own(node).toList();
-    if (at.filter(own::contains).isPresent()) {
+    if (at.filter(own::contains).isPresent() || host(board.text()).equalsIgnoreCase(name)) {
       problems.add(
           problems
               .at(Code.WRONG_BOARD, board.at())

@@ -35,6 +35,7 @@ final class Checks {
     new FenceChecks(draft, stack, problems).run();
     new ComputerChecks(draft, stack, problems).run();
     new SnapshotChecks(draft, stack, problems).run();
+    new BackupChecks(draft, stack, problems).run();
     if (!problems.haveErrors()) {
       new AdviceChecks(draft, stack, problems).run();
     }

@@ -102,6 +102,7 @@ public enum Code {
   WRONG_WITNESS("FILE-100", MEANING, "A witness that cannot give the deciding vote"),
   UNSAFE_WATCHDOG("FILE-101", MEANING, "Watchdog fencing that would not be safe"),
 
+  BACKUP_IN_DATA("FILE-103", MEANING, "A backup into the data that it saves"),
   SCHEDULE_TWICE("FILE-95", MEANING, "Two schedules of one period"),
   NO_SCHEDULE("FILE-96", MEANING, "What no node can snapshot alone"),
   SCHEDULES_MANY("FILE-97", MEANING, "More snapshots than a volume group can take"),
@@ -115,6 +116,7 @@ public enum Code {
   OVERCOMMITTED("FILE-76", WARNING, "Thin volumes that are larger than their pool can become"),
   BESIDE_CACHE("FILE-77", WARNING, "Data that may lie beside a cache"),
   ENCODED_COMMENT("FILE-78", WARNING, "A comment that is not in UTF-8"),
+  BACKUP_BESIDE_DATA("FILE-104", WARNING, "A backup repository inside the cluster"),
   NOT_ROOT("FILE-79", NOTE, "An SSH user other than root"),
   BOARD_ON_LINK("FILE-88", NOTE, "Power is cut through the only network of the nodes"),
   ONE_FENCE_DEVICE("FILE-102", NOTE, "A node that fails together with its BMC needs a person"),

@@ -30,7 +30,11 @@ record Draft(
     Set<String> layerNames) {
 
   static Draft of(Value.Fields read, Map<NodeName, Made> made) {
-    Value.Fields file = Implied.in(read, made);
+    Draft draft = of(Implied.in(read, made));
+    return of(Implied.onlyNetwork(draft));
+  }
+
+  private static Draft of(Value.Fields file) {
     return new Draft(
         file,
         named(file, "nodes"),

@@ -16,7 +16,7 @@ final class FailoverGrammar {
   /** The keys that each name a kind of fence device. */
   static final List<String> DEVICE_KINDS = List.of("redfish", "ipmi", "libvirt", "proxmox");
 
-  private static final Form DEVICE =
+  static final Form DEVICE =
       Form.of(
               Key.optional(
                   "redfish",
@@ -26,9 +26,9 @@ final class FailoverGrammar {
                   "https://10.1.9.5/redfish/v1/Systems/1"),
               Key.optional(
                   "ipmi",
-                  new Shape.Text(TextRule.ADDRESS),
+                  new Shape.Text(TextRule.IPMI),
                   "none",
-                  "The address of its IPMI BMC.",
+                  "Its IPMI BMC, on port 623. Fencing fails while a name cannot be resolved, so put it into `/etc/hosts` on the nodes.",
                   "10.1.9.5"),
               Key.optional(
                   "libvirt",

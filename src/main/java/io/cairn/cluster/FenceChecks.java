@@ -77,6 +77,13 @@ final class FenceChecks {
         .anyMatch(below -> Draft.type(draft.layer(below)).offers() == Offer.REPLICA);
   }
 
+  private boolean surelyHasNoDrbd() {
+    return draft.knows("layers")
+        && draft.layers().keySet().containsAll(draft.layerNames())
+        && draft.layers().values().stream()
+            .noneMatch(layer -> Draft.type(layer).offers() == Offer.REPLICA);
+  }
+
   private void automatic(Value.Word automatic) {
     Set<String> members = new LinkedHashSet<>();
     draft
@@ -102,7 +109,7 @@ final class FenceChecks {
                 }
               }
             });
-    if (members.isEmpty()) {
+    if (members.isEmpty() && surelyHasNoDrbd()) {
       problems.add(
           problems
               .at(Code.NO_CLUSTER, automatic.at())

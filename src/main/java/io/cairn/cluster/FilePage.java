@@ -55,8 +55,11 @@ final class FilePage {
         quotes. `yes`, `no`, `on` and `off` are taken for `true` and `false`.
       - A list of names or options may be one text: `options: "noatime,nodev"`. In braces it needs the
         quotes, or brackets, because there a comma ends a value.
+      - A command has one line of up to 4000 characters. It may be written as a folded block (`>`).
+      - A `unit` without a suffix is a service: `postgresql` is `postgresql.service`.
       - A network may have a netmask (`10.1.0.0/255.255.255.0`), and an address the prefix length of its
         network. `networks`, `layers`, `lab`, `options` and `snapshots` may stay empty.
+      - Aliases may stand for a million values in all.
       - The text has 4 MiB at most, and is UTF-8 or UTF-16. In another encoding, comments alone may have other than English
         letters.
       - No secret stands in the file: Cairn has them made on the nodes.
@@ -74,6 +77,25 @@ final class FilePage {
       The schema sees each value by itself. What values say together, `cairn check` sees.
       """;
 
+  private static final String REPOSITORIES =
+      """
+
+      `to` takes these forms of a restic repository, with or without a trailing slash:
+
+      | form | meaning |
+      |---|---|
+      | `sftp:cairn@backup.example.com:/srv/cairn` | SFTP, absolute path. With a user, `sftp:` may be left out |
+      | `sftp:cairn@backup.example.com:cairn` | SFTP, relative to the user's home directory |
+      | `sftp://cairn@backup.example.com:2222//srv/cairn` | SFTP with a port; with a single slash the path is relative |
+      | `sftp://cairn@[fd00::9]//srv/cairn` | SFTP to an IPv6 address |
+      | `s3:s3.example.com/bucket/prefix` | S3 over HTTPS |
+      | `s3:http://10.1.0.9:9000/bucket` | S3 with its scheme and port |
+      | `/mnt/backup`, `local:/mnt/backup` | a directory that every node has mounted |
+
+      restic's other backends, as `rest:` and `rclone:`, are not supported. A directory in a file system that is backed
+      up is refused (FILE-103). A repository on a node with such data gets a warning (FILE-104).
+      """;
+
   private FilePage() {}
 
   static String text() {
@@ -86,12 +108,20 @@ final class FilePage {
         + PageWriter.keys(Grammar.FILE)
         + "\n## A node\n\n"
         + PageWriter.keys(Grammar.NODE)
+        + "\n## A fence device\n\nThe mapping of a node's `fence` has one of `redfish`, `ipmi`, `libvirt` and `proxmox`."
+        + " [automatic.md](automatic.md) explains fencing.\n\n"
+        + PageWriter.keys(FailoverGrammar.DEVICE)
         + "\n## A network\n\n"
         + PageWriter.keys(Grammar.NETWORK)
         + "\n## A layer\n\nWhich keys a layer has, its `type` decides:\n\n"
         + types()
         + "\n"
         + OVER
+        + "\n## Backup\n\n[backup.md](backup.md) explains backups and restores.\n\n"
+        + PageWriter.keys(BackupGrammar.BACKUP)
+        + "\nThe keys of `keep`:\n\n"
+        + PageWriter.keys(BackupGrammar.KEEP)
+        + REPOSITORIES
         + "\n## An OpenStack cloud\n\n`provider: { openstack: ... }` has the [nodes made](cloud.md).\n\n"
         + PageWriter.keys(Grammar.OPENSTACK)
         + "\n## The lab\n\n"

@@ -242,6 +242,10 @@ final class FormReader {
   private Optional<Value.Words> list(Node node, TextRule rule, Place place) {
     String wanted = "a list, as in [a, b]; each " + rule.noun();
     return switch (node) {
+      // a firewall without further ports
+      case SequenceNode none when rule == TextRule.OPENING && none.getValue().isEmpty() ->
+          Optional.of(
+              new Value.Words(Spot.of(none), List.of(new Value.Word(Spot.of(none), "true"))));
       case SequenceNode sequence ->
           list(sequence, wanted, item -> words.text(item, rule, place), place);
       case ScalarNode _ -> words.texts(node, rule, place);

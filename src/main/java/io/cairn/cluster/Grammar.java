@@ -17,9 +17,8 @@ final class Grammar {
               Key.optional(
                   "address",
                   new Shape.Text(TextRule.ADDRESS),
-                  "where no `networks` are declared, its SSH address, if that is a private one;"
-                      + " else none, and a DRBD resource on the node needs a `network` in which its"
-                      + " SSH address lies",
+                  "its SSH address, if that is a private one and either no network is declared or it is in the only one;"
+                      + " otherwise a DRBD resource on the node needs a `network` that contains its SSH address",
                   "Its address in the network that carries replication. DRBD's peers talk over it.",
                   "10.0.254.1"),
               FailoverGrammar.FENCE,
@@ -199,7 +198,7 @@ final class Grammar {
                   new Shape.ListOf(TextRule.OPENING),
                   "Cairn leaves that alone",
                   "Who may reach the nodes: with `true` only what the cluster needs gets in. A list"
-                      + " names further ports, each for everybody or `from` somebody.",
+                      + " names further ports, each for everybody or `from` somebody; `[]` is the same as `true`.",
                   "[443, 9100 from 10.1.9.0/24]"),
               Key.optional(
                   "provider",

@@ -128,7 +128,7 @@ final class GraphBuilder {
 
   private static int count(Optional<Value.Fields> fields, String key, int otherwise) {
     return fields
-        .flatMap(all -> all.word(key))
+        .flatMap(all -> all.word(key).or(() -> all.word(BackupGrammar.resticName(key))))
         .map(word -> Integer.parseInt(word.text()))
         .orElse(otherwise);
   }

@@ -11,10 +11,12 @@ import io.cairn.graph.SshTarget;
 import io.cairn.graph.Subnet;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -39,6 +41,37 @@ final class Implied {
     Implied implied = new Implied(file);
     Fields withNodes = implied.hasNoNetworks() ? implied.each("nodes", Implied::peer) : file;
     return new Implied(withNodes).each("layers", implied::container);
+  }
+
+  /**
+   * The file with its only network as that of each DRBD resource that lacks a node's address, if
+   * all its nodes have a private address in it: what DRBD sends is not encrypted.
+   */
+  static Fields onlyNetwork(Draft draft) {
+    if (draft.networkNames().size() != 1 || draft.networks().isEmpty()) {
+      return draft.file();
+    }
+    String network = draft.networks().firstEntry().getKey();
+    Stack stack = Stack.of(draft);
+    Fields layers = draft.file().fields("layers").orElse(null);
+    for (String name : draft.layers().keySet()) {
+      Fields layer = draft.layer(name);
+      if (layers != null
+          && Draft.type(layer).offers() == Offer.REPLICA
+          && layer.omits("network")
+          && needs(network, stack.nodesOf(name).orElse(List.of()), draft)) {
+        layers = with(layers, name, with(layer, "network", new Word(layer.at(), network)));
+      }
+    }
+    return layers == null ? draft.file() : with(draft.file(), "layers", layers);
+  }
+
+  private static boolean needs(String network, List<String> nodes, Draft draft) {
+    Predicate<IpAddress> fits =
+        address -> address.isPrivate() && draft.networkWith(address).equals(Optional.of(network));
+    return nodes.stream().allMatch(node -> draft.addresses(node).stream().anyMatch(fits))
+        && draft.nodes().entrySet().stream()
+            .anyMatch(node -> nodes.contains(node.getKey()) && node.getValue().omits("address"));
   }
 
   /** Where no network is declared, DRBD's peers can only talk where Cairn reaches them. */

@@ -10,7 +10,7 @@ record ReadyChecks(Draft draft, Problems problems) {
   }
 
   private void check(String name, Value.Fields layer) {
-    if (layer.word(ReadyGrammar.READY).isEmpty()) {
+    if (layer.omits(ReadyGrammar.READY)) {
       layer
           .word(ReadyGrammar.TIMEOUT)
           .ifPresent(

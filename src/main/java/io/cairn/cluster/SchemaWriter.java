@@ -95,10 +95,7 @@ final class SchemaWriter {
               List.of(
                   Map.of("type", "boolean"),
                   ordered("type", "string", "pattern", "^(?:" + WordReader.FLAG + ")$")));
-      case Shape.ListOf(var rule) ->
-          Map.of(
-              "anyOf",
-              List.of(list(text(rule)), ordered("type", "string", "pattern", rule.listRegex())));
+      case Shape.ListOf(var rule) -> listOf(rule);
       case Shape.Named(var name, var value) -> named(name, shape(value));
       case Shape.Fields(var form) -> form(form);
       case Shape.OneOrMore(var form, var words) -> {
@@ -114,6 +111,16 @@ final class SchemaWriter {
       case Shape.ByNode(var each) ->
           Map.of("anyOf", List.of(shape(each), named(TextRule.NODE_NAME, shape(each))));
     };
+  }
+
+  private static Map<String, Object> listOf(TextRule rule) {
+    Map<String, Object> list = list(text(rule));
+    Map<String, Object> text = ordered("type", "string", "pattern", rule.listRegex());
+    return Map.of(
+        "anyOf",
+        rule == TextRule.OPENING
+            ? List.of(list, text, Map.of("enum", List.of(true, false, List.of())))
+            : List.of(list, text));
   }
 
   private static Map<String, Object> below(Shape.Many many) {
@@ -143,10 +150,10 @@ final class SchemaWriter {
 
   private static Map<String, Object> text(TextRule rule) {
     Map<String, Object> text =
-        ordered("type", "string", "maxLength", TextRule.LONGEST, "pattern", rule.regex());
+        ordered("type", "string", "maxLength", rule.longest(), "pattern", rule.regex());
     Map<String, Object> port = ordered("type", "integer", "minimum", 1, "maximum", 65_535);
     return switch (rule) {
-      case READY, OPENING, PORT -> Map.of("anyOf", List.of(port, text));
+      case READY, READY_TIMEOUT, OPENING, PORT -> Map.of("anyOf", List.of(port, text));
       default -> text;
     };
   }

@@ -145,6 +145,7 @@ final class StackChecks {
               for (Value.Word over : Set.copyOf(Draft.over(layer))) {
                 boolean exclusive =
                     fits(draft, layer, over)
+                        && Draft.type(layer).offers() != Offer.ADDRESS // it writes nothing
                         && offer(draft, over).filter(Offer::isExclusive).isPresent();
                 String other =
                     exclusive && !isApart(layer, over)

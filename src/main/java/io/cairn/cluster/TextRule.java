@@ -45,16 +45,15 @@ enum TextRule {
       "(?:[A-Za-z_][A-Za-z0-9_.-]*@)?(?:[A-Za-z0-9][A-Za-z0-9_.-]*|\\[[0-9A-Fa-f:.]+\\])(?::[1-9][0-9]{0,4})?",
       text -> SshTarget.parse(text).filter(TextRule::isHost).isPresent()),
   BACKUP_PLACE(
-      "a place for backups",
-      "an account on another server and a folder there, as in sftp:cairn@backup.example.com:/srv/cairn,"
-          + " a bucket, as in s3:https://s3.example.com/cairn, or the path of a folder",
-      "s3:https?://[A-Za-z0-9][A-Za-z0-9.-]*(?::[1-9][0-9]{0,4})?/[a-z0-9][a-z0-9.-]{2,62}(?:/[A-Za-z0-9_+@-][A-Za-z0-9_.+@-]*)*"
-          + "|(?:sftp:[A-Za-z_][A-Za-z0-9_.-]*@[A-Za-z0-9][A-Za-z0-9.-]*:)?(?:/(?!\\.{1,2}(?:/|$))[A-Za-z0-9_.+@-]+)+",
+      "a restic repository",
+      "on an SFTP server, as in sftp:cairn@backup.example.com:/srv/cairn, in an S3 bucket, as in"
+          + " s3:https://s3.example.com/cairn, or the absolute path of a directory",
+      "(?:" + Patterns.S3 + "|" + Patterns.SFTP + "|(?:local:)?/" + Patterns.PATH + ")/?",
       _ -> true),
   TIME_OF_DAY(
       "a time of day",
-      "hours and minutes, as in 02:00",
-      "(?:[01][0-9]|2[0-3]):[0-5][0-9]",
+      "hours and minutes, as in 02:00, or daily",
+      "(?:\\*-\\*-\\* )?(?:[01]?[0-9]|2[0-3]):[0-5][0-9](?::00)?|daily|day|1 ?d(?:ay)?|24 ?h",
       _ -> true),
   ADDRESS(
       "an address",
@@ -91,25 +90,26 @@ enum TextRule {
   IMAGE(
       "an image",
       "distribution/release as in debian/13, or the absolute path of a tarball on the node",
-      "[a-z][a-z0-9]*/[A-Za-z0-9][A-Za-z0-9.-]*"
+      "[a-z][a-z0-9]*/[A-Za-z0-9][A-Za-z0-9.-]*|(?:[Dd]ebian|[Uu]buntu)[/: -][0-9][0-9.]*"
           + "|(?:/(?!\\.{1,2}/)[A-Za-z0-9_.:+@-]+)+\\.(?:tar|tgz|tar\\.(?:gz|xz|zst|bz2))",
       _ -> true),
   DISK_IMAGE(
       "an image",
       "debian/12, debian/13, or the absolute path of a disk image on the node that ends in .qcow2,"
           + " .raw or .img",
-      "debian/1[23]|(?:/(?!\\.{1,2}/)[A-Za-z0-9_.+@-]+)+\\.(?:qcow2|raw|img)",
+      "[Dd]ebian[/: -]1[23]|(?:/(?!\\.{1,2}/)[A-Za-z0-9_.+@-]+)+\\.(?:qcow2|raw|img)",
       _ -> true),
   DISK_OR_INSTALLER(
       "an image",
       "debian/12, debian/13, or the absolute path on the node of a disk image that ends in .qcow2,"
           + " .raw or .img, or of an installer's CD that ends in .iso",
-      "debian/1[23]|(?:/(?!\\.{1,2}/)[A-Za-z0-9_.+@-]+)+\\.(?:qcow2|raw|img|iso)",
+      "[Dd]ebian[/: -]1[23]|(?:/(?!\\.{1,2}/)[A-Za-z0-9_.+@-]+)+\\.(?:qcow2|raw|img|iso)",
       _ -> true),
   UNIT(
       "the name of a service unit",
       "a unit as systemctl(1) names it, as in postgresql.service",
-      "[A-Za-z0-9][A-Za-z0-9:_.@-]*\\.service",
+      // any other suffix is another type of unit, or a slip
+      "(?!.*@(?:\\.service)?$)[A-Za-z0-9](?:[A-Za-z0-9:_.@-]*\\.service|(?!.*\\.[A-Za-z]*$)[A-Za-z0-9_.@-]*)",
       _ -> true),
   PACKAGE(
       "the name of a package",
@@ -121,18 +121,17 @@ enum TextRule {
       "the number of a TCP port, a command on one line, or SCHEME://[HOST][:PORT] without user or"
           + " password, where SCHEME is postgresql, mysql, mariadb, redis, valkey, tcp (needs the"
           + " port), http or https (these two take a path)",
-      "[^\\u0000-\\u001f\\u007f]+",
+      "(?![0-9]{6})0*(?:"
+          + Patterns.PORT
+          + ")(?:/tcp)?\\n?|(?!-?[0-9][0-9 ,;-]*(?:/(?:tcp|udp)[0-9 ,;/tcpud-]*)?\\n?$)"
+          + Patterns.LINE,
       Readiness::isValid),
   READY_TIMEOUT(
       "a duration",
       "a duration from 10s to 1h, as in 90s or 5m",
-      Readiness.TIMEOUT_REGEX,
+      "[1-9][0-9]{0,3}(?: ?(?:s|m|min|h))?",
       text -> Readiness.parseTimeout(text).isPresent()),
-  PORT(
-      "a port",
-      "a number from 1 to 65535",
-      "[1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]",
-      _ -> true),
+  PORT("a port", "a number from 1 to 65535", Patterns.PORT, _ -> true),
   OPENING(
       "true or a port",
       Opening.RULE,
@@ -153,12 +152,24 @@ enum TextRule {
       "its absolute path, or one that begins with ~/, as in ~/.ssh/id_ed25519.pub",
       "~?(?:/[^\\u0000-\\u001f\\u007f/]+)+",
       _ -> true),
-  COMMAND("a command", "a command on one line", "[^\\u0000-\\u001f\\u007f]+", _ -> true),
+  COMMAND("a command", "a command on one line", Patterns.LINE, _ -> true),
   REDFISH(
       "a Redfish resource",
       "an address with HTTPS and the path of the server, as in https://10.1.9.5/redfish/v1/Systems/1",
-      "https://(?:[A-Za-z0-9][A-Za-z0-9.-]*|\\[[0-9A-Fa-f:]+\\])(?::[0-9]{1,5})?/redfish/v1/Systems/[A-Za-z0-9._~-]+/?",
+      "(?:https://)?(?:[A-Za-z0-9][A-Za-z0-9.-]*|\\[[0-9A-Fa-f:]+\\])(?::[0-9]{1,5})?/redfish/v1/Systems/[A-Za-z0-9._~-]+/?",
       FailoverGrammar::hasHost),
+  IPMI(
+      "an address or a host name",
+      "that of the BMC, as in 10.1.9.5 or db1-ipmi.example.com",
+      Patterns.ADDRESS
+          + "(?:/"
+          + Patterns.LENGTH
+          + ")?|(?![0-9.]+(?::623)?$)"
+          + Patterns.HOST
+          + "(?::623)?|"
+          + Patterns.IPV4
+          + ":623",
+      text -> !text.contains(":") || IpAddress.parse(text).isPresent()),
   LIBVIRT(
       "a libvirt URI",
       "that of a hypervisor over SSH, as in qemu+ssh://root@10.1.9.5/system",
@@ -202,8 +213,43 @@ enum TextRule {
     static final String PERCENT = "(?:[1-9][0-9]?|100) ?%";
     static final String SIZE = "[0-9]{1,15}(?:\\.[0-9]{1,6})? ?[KMGTPkmgtp](?:[Ii][Bb]?)?";
     static final String BYTE = "(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
-    static final String ADDRESS =
-        "(?:" + BYTE + "(?:\\." + BYTE + "){3}|[0-9A-Fa-f]{0,4}:[0-9A-Fa-f:.]{1,45})";
+    static final String IPV4 = BYTE + "(?:\\." + BYTE + "){3}";
+    static final String ADDRESS = "(?:" + IPV4 + "|[0-9A-Fa-f]{0,4}:[0-9A-Fa-f:.]{1,45})";
+    static final String PORT =
+        "[1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]";
+    static final String HOST = "(?:[A-Za-z0-9][A-Za-z0-9.-]*|\\[[0-9A-Fa-f:]+\\])";
+
+    /** A folded block of YAML ends with a line break. */
+    static final String LINE = "[^\\u0000-\\u001f\\u007f]+\\n?";
+
+    static final String PATH =
+        "(?!(?:.*/)?\\.{1,2}(?:/|$))[A-Za-z0-9_.+@-]+(?:/[A-Za-z0-9_.+@-]+)*";
+    static final String USER = "[A-Za-z_][A-Za-z0-9_.-]*@";
+    static final String REMOTE_PATH = "(?:/|(?:\\./)?(?!-))" + PATH;
+    static final String SFTP =
+        "sftp://(?:"
+            + USER
+            + ")?"
+            + HOST
+            + "(?::(?:"
+            + PORT
+            + "))?/"
+            + REMOTE_PATH
+            + "|(?:sftp:(?:"
+            + USER
+            + ")?|"
+            + USER
+            + ")"
+            + HOST
+            + ":"
+            + REMOTE_PATH;
+
+    /** Without a scheme the host needs a dot or a port: s3://bucket/prefix names no server. */
+    static final String S3 =
+        "s3:(?:https?://|(?://)?(?=[^/]*[.:]))"
+            + HOST
+            + "(?::[1-9][0-9]{0,4})?"
+            + "/[a-z0-9][a-z0-9.-]{2,62}(?:/[A-Za-z0-9_+@-][A-Za-z0-9_.+@-]*)*";
 
     /** A prefix length or, as interfaces(5) has it, a netmask. */
     static final String LENGTH = "(?:[0-9]{1,3}|" + BYTE + "(?:\\." + BYTE + "){3})";
@@ -211,6 +257,8 @@ enum TextRule {
 
   /** No name, path or address is longer; it also bounds what a pattern has to look at. */
   static final int LONGEST = 200;
+
+  private static final int LONGEST_COMMAND = 4000;
 
   private final String noun;
   private final String rule;
@@ -238,17 +286,22 @@ enum TextRule {
 
   /** Whether the text follows the rule. */
   boolean accepts(String text) {
-    return resembles(text) && becomes.test(text);
+    return resembles(text) && becomes.test(plain(text));
   }
 
   /** Whether it looks as the rule says; the value may still not exist, as a prefix length of 99. */
   boolean resembles(String text) {
-    return text.length() <= LONGEST && pattern.matcher(text).matches();
+    return text.length() <= longest() && pattern.matcher(text).matches();
   }
 
   /** A text that is accepted, as the rest of the program has it. */
   String plain(String text) {
-    return this == MOUNT && text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
+    return Spellings.usual(this, text);
+  }
+
+  /** The most characters that a text may have. */
+  int longest() {
+    return this == COMMAND || this == READY ? LONGEST_COMMAND : LONGEST;
   }
 
   /** A name that follows it. */

@@ -25,6 +25,10 @@ final class TypingSlips {
 
   private static final BigDecimal LEAST_BYTES = BigDecimal.valueOf(1 << 22);
 
+  /** The types of units beside services (systemd.unit(5)). */
+  static final String OTHER_UNITS =
+      "socket|timer|path|target|mount|automount|swap|device|slice|scope";
+
   private TypingSlips() {}
 
   /** The line up to its comment. */
@@ -53,11 +57,8 @@ final class TypingSlips {
           first(rule, text.replaceFirst("[:\\s-]+", "/").toLowerCase(Locale.ROOT));
       case MOUNT -> first(rule, "/" + text);
       case PERCENT -> first(rule, text + "%");
-      case READY_TIMEOUT -> first(rule, text.replace(" ", "").replaceFirst("(?<=\\d)$", "s"));
-      case UNIT -> first(rule, text + ".service");
-      case BACKUP_PLACE -> first(rule, "sftp:" + text);
-      case REDFISH -> first(rule, "https://" + text);
-      case TIME_OF_DAY -> first(rule, "0" + text);
+      case UNIT -> first(rule, service(text));
+      case BACKUP_PLACE -> text.contains("://") ? "" : first(rule, "sftp:" + text);
       case CLUSTER_NAME,
           NODE_NAME,
           COMPUTER,
@@ -71,6 +72,10 @@ final class TypingSlips {
           MOUNT_OPTION,
           PACKAGE,
           READY,
+          READY_TIMEOUT,
+          REDFISH,
+          IPMI,
+          TIME_OF_DAY,
           PORT,
           OPENING,
           CLOUD_NAME,
@@ -85,6 +90,15 @@ final class TypingSlips {
           LAB_DISK ->
           "";
     };
+  }
+
+  private static String service(String text) {
+    if (text.matches("ocf:.*|.*\\.(?!socket|timer|path)(?:" + OTHER_UNITS + ")")) {
+      return "";
+    }
+    return text.replaceFirst("^(?:lsb|systemd|service):", "")
+            .replaceFirst("(?i)\\.(?:socket|timer|path|ser[a-z]*)?$", "")
+        + ".service";
   }
 
   private static String first(TextRule rule, String guess) {

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /** Reads single words by their rule. */
@@ -37,12 +38,14 @@ final class WordReader {
     String text = word.get().text();
     boolean isText = isText(node, rule);
     if (!rule.accepts(text)) {
-      return bad(
-          rule.resembles(text) && isText ? Code.IMPOSSIBLE : Code.BAD_VALUE,
-          word.get(),
-          place,
-          rule.noun() + ": " + rule.rule(),
-          TypingSlips.meant(text, rule, place.key()));
+      Code code = rule.resembles(text) && isText ? Code.IMPOSSIBLE : Code.BAD_VALUE;
+      problems.add(
+          problems
+              .at(code, word.get().at())
+              .saw(Problems.quote(text) + " at " + place.path(), rule.noun() + ": " + rule.rule())
+              .because(Causes.of(rule, text))
+              .correct(TypingSlips.meant(text, rule, place.key())));
+      return Optional.empty();
     }
     return isText
         ? word.map(read -> new Word(read.at(), rule.plain(text)))
@@ -74,14 +77,14 @@ final class WordReader {
         : unquoted(all.get(), node, place).map(word -> new Value.Words(word.at(), List.of(word)));
   }
 
-  private static final Set<TextRule> PORTS =
-      EnumSet.of(TextRule.READY, TextRule.OPENING, TextRule.PORT);
+  private static final Set<TextRule> NUMBERS =
+      EnumSet.of(TextRule.READY, TextRule.READY_TIMEOUT, TextRule.OPENING, TextRule.PORT);
 
   /** Whether what YAML takes the value for is what the rule has it say. */
   private static boolean isText(Node node, TextRule rule) {
     Tag tag = node.getTag();
     return tag.equals(Tag.STR)
-        || (tag.equals(Tag.INT) && PORTS.contains(rule))
+        || (tag.equals(Tag.INT) && NUMBERS.contains(rule))
         || (tag.equals(Tag.BOOL) && rule == TextRule.OPENING);
   }
 
@@ -161,6 +164,7 @@ final class WordReader {
     return switch (node) {
       case ScalarNode scalar -> Problems.quote(scalar.getValue());
       case MappingNode mapping -> mapping.getValue().isEmpty() ? "an empty mapping" : "a mapping";
+      case SequenceNode list when list.getValue().isEmpty() -> "an empty list";
       default -> "a list";
     };
   }

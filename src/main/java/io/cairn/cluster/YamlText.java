@@ -63,6 +63,7 @@ final class YamlText {
     return LoadSettings.builder()
         .setSchema(new CoreSchema())
         .setAllowNonScalarKeys(true)
+        .setMaxAliasesForCollections(Integer.MAX_VALUE) // Expansion bounds them
         .setCodePointLimit(LARGEST)
         .build();
   }
@@ -70,6 +71,7 @@ final class YamlText {
   /** Whether the composer, which recurses, can take it, and there is nothing but plain values. */
   private boolean isPlain() {
     List<String> open = new ArrayList<>();
+    Expansion expansion = new Expansion();
     boolean plain = true;
     for (Event event : new Parse(settings()).parseString(text)) {
       if (event instanceof CollectionStartEvent start) {
@@ -78,7 +80,8 @@ final class YamlText {
       if (event instanceof CollectionEndEvent) {
         open.removeLast();
       }
-      Optional<Problem> problem = odd(event, open);
+      Optional<Problem> problem =
+          expansion.admits(event) ? odd(event, open) : Optional.of(tooManyCopies(event));
       if (problem.isPresent()) {
         problems.add(problem.get());
         return false;
@@ -93,6 +96,12 @@ final class YamlText {
     return plain;
   }
 
+  private Problem tooManyCopies(Event alias) {
+    return problems
+        .at(Code.TOO_LARGE, Spot.at(alias.getStartMark()))
+        .saw("aliases that stand for more than " + Expansion.MOST + " values", "fewer");
+  }
+
   private Problem odd(Lookalikes.Found found, Spot spot) {
     return problems.at(Code.LOOKALIKE, spot).saw(found.seen(), "").correct(found.correction());
   }
@@ -101,7 +110,9 @@ final class YamlText {
     Spot spot = Spot.at(event.getStartMark());
     if (open.size() > DEEPEST) {
       return Optional.of(
-          problems.at(Code.TOO_DEEP, spot).saw("more than " + DEEPEST + " levels", "at most 4"));
+          problems
+              .at(Code.TOO_DEEP, spot)
+              .saw("more than " + DEEPEST + " levels", "the few that the keys of the file need"));
     }
     return switch (event) {
       case AliasEvent alias when open.contains(alias.getAlias().getValue()) ->
@@ -150,7 +161,7 @@ final class YamlText {
     if (e.getProblem().contains("TAB")) {
       return problems.at(Code.TAB, spot).saw("a tab", "spaces: YAML does not indent with tabs");
     }
-    Optional<Problem> slip = slip(spot);
+    Optional<Problem> slip = slip(spot).or(() -> title(spot));
     if (slip.isPresent()) {
       return slip.get();
     }
@@ -179,6 +190,23 @@ final class YamlText {
       }
     }
     return Optional.empty();
+  }
+
+  /** A line of prose before the first key, which is where the scanner stumbles. */
+  private Optional<Problem> title(Spot stumbled) {
+    List<String> lines = text.lines().limit(stumbled.line() - 1).toList();
+    List<String> content =
+        lines.stream().filter(line -> !TypingSlips.withoutComment(line).isBlank()).toList();
+    if (content.isEmpty()
+        || !content.stream().allMatch(line -> line.matches("\uFEFF?[\\p{L}\\d=][^:]*"))) {
+      return Optional.empty();
+    }
+    String title = content.getFirst();
+    return Optional.of(
+        problems
+            .at(Code.INVALID_YAML, new Spot(lines.indexOf(title) + 1, 1, title.length()))
+            .saw("text before the first key", "a key, or a comment")
+            .correct("# " + title.strip()));
   }
 
   private Problem spaceMissing(String fix, Spot spot) {

@@ -29,6 +29,16 @@ public record Backup(
     before = Map.copyOf(before);
   }
 
+  /** The repository as the nodes name it to restic; see {@link #sshOptions}. */
+  public String location() {
+    return SftpRepository.parse(to).map(SftpRepository::location).orElse(to);
+  }
+
+  /** The options of ssh(1) for what {@link #location} cannot say; mostly empty. */
+  public String sshOptions() {
+    return SftpRepository.parse(to).map(SftpRepository::sshOptions).orElse("");
+  }
+
   /** Whether the place is a bucket of an S3 service. */
   public boolean isBucket() {
     return to.startsWith("s3:");

@@ -17,6 +17,9 @@ public record Endpoint(
     Protocol protocol, boolean isGuessed, Optional<String> host, int port, String path) {
   private static final Pattern LIKE_URL = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]*://.*");
 
+  private static final Pattern HOST_AND_PORT =
+      Pattern.compile("(?:[A-Za-z0-9._-]*|\\[[0-9A-Fa-f:.]+]):\\d+");
+
   // RFC 3986, section 3, without user information (no secret is passed to a node) and fragment
   private static final Pattern URL =
       Pattern.compile(
@@ -66,11 +69,15 @@ public record Endpoint(
     }
   }
 
-  /** Reads a port number or a URL; empty for anything else. */
+  /** Reads a port number, a host with a port, or a URL; empty for anything else. */
   public static Optional<Endpoint> parse(String text) {
     if (text.matches("\\d{1,5}")) {
       int port = Integer.parseInt(text);
       return Optional.of(new Endpoint(Protocol.ofPort(port), true, Optional.empty(), port, "/"));
+    }
+    if (HOST_AND_PORT.matcher(text).matches()) {
+      return parse("tcp://" + text)
+          .map(at -> new Endpoint(Protocol.ofPort(at.port), true, at.host, at.port, "/"));
     }
     Matcher url = URL.matcher(text);
     return url.matches()
@@ -93,9 +100,9 @@ public record Endpoint(
         : Optional.empty();
   }
 
-  /** Whether the text begins as a URL does, valid or not. */
+  /** Whether the text begins as a URL does or is a host with a port, valid or not. */
   public static boolean looksLikeUrl(String text) {
-    return LIKE_URL.matcher(text).matches();
+    return LIKE_URL.matcher(text).matches() || HOST_AND_PORT.matcher(text).matches();
   }
 
   /** Whether the URL names a loopback address. */

@@ -16,10 +16,7 @@ public record Readiness(String text, Duration timeout) {
   /** Where the file has no {@code ready-timeout}. */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
-  /** What {@link #parseTimeout} reads, before its bounds. */
-  public static final String TIMEOUT_REGEX = "([1-9][0-9]{0,3})(s|m|min|h)";
-
-  private static final Pattern TIMEOUT = Pattern.compile(TIMEOUT_REGEX);
+  private static final Pattern TIMEOUT = Pattern.compile("([1-9][0-9]{0,3})(s|m|min|h)");
 
   /** One check may take this long. */
   private static final Duration SHORTEST = Duration.ofSeconds(10);

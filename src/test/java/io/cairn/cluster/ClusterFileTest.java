@@ -185,7 +185,7 @@ class ClusterFileTest {
                 + path
                 + " } }\n");
     assertThat(problems).extracting(Problem::code).containsExactly(Code.BAD_VALUE);
-    assertThat(problems.getFirst().render()).hasLineCount(5).hasSizeLessThan(600);
+    assertThat(problems.getFirst().render()).hasLineCount(6).hasSizeLessThan(600);
   }
 
   @Test

@@ -1,0 +1,99 @@
+package io.cairn.cluster;
+
+import io.cairn.cluster.LayerType.Offer;
+import io.cairn.graph.IpAddress;
+import io.cairn.graph.SftpRepository;
+import io.cairn.graph.SshTarget;
+import java.util.List;
+
+/** The repository is apart from the data that it saves, and each period is kept by one key. */
+record BackupChecks(Draft draft, Stack stack, Problems problems) {
+  void run() {
+    draft.file().fields("backup").ifPresent(this::check);
+  }
+
+  private void check(Value.Fields backup) {
+    backup.fields("keep").ifPresent(this::onceEach);
+    backup
+        .word("to")
+        .ifPresent(
+            to -> {
+              List<String> saved =
+                  stack.bottomUp().stream()
+                      .filter(name -> draft.layer(name).word("mount").isPresent())
+                      .filter(name -> !isLeftOut(name))
+                      .toList();
+              saved.forEach(name -> notInside(to, name));
+              SftpRepository.parse(to.text())
+                  .ifPresent(server -> notOnNode(to, server.host(), saved));
+            });
+  }
+
+  private void onceEach(Value.Fields keep) {
+    BackupGrammar.RESTIC_NAMES.forEach(
+        (own, restic) -> {
+          if (!keep.omits(own) && !keep.omits(restic)) {
+            problems.add(
+                problems
+                    .at(Code.IMPOSSIBLE, keep.spot(restic))
+                    .saw("both '%s' and '%s'".formatted(own, restic), "one of them")
+                    .because("They are two names for the same setting."));
+          }
+        });
+  }
+
+  private boolean isLeftOut(String name) {
+    return draft.layer(name).word("backup").filter(word -> !Said.isTrue(word.text())).isPresent()
+        || Stack.lower(draft, name).stream().anyMatch(this::isLeftOut);
+  }
+
+  private void notInside(Value.Word to, String name) {
+    String mount = Said.text(draft.layer(name), "mount");
+    if (!(to.text() + "/").startsWith(mount + "/")) {
+      return;
+    }
+    // a cluster file system has always been accepted as the directory that all nodes mount
+    boolean isShared = Draft.type(draft.layer(name)).offers() == Offer.SHARED;
+    problems.add(
+        problems
+            .at(isShared ? Code.BACKUP_BESIDE_DATA : Code.BACKUP_IN_DATA, to.at())
+            .saw(
+                "the repository in %s, the mount point of '%s'".formatted(mount, name),
+                "a repository outside of the cluster's data")
+            .because("The backups would be lost together with that file system.")
+            .correct(
+                isShared
+                    ? ""
+                    : "use another server, or 'backup: false' for '%s' if it holds only backups"
+                        .formatted(name)));
+  }
+
+  private void notOnNode(Value.Word to, String host, List<String> saved) {
+    saved.stream()
+        .flatMap(name -> stack.nodesOf(name).orElse(List.of()).stream())
+        .filter(node -> isHost(node, host))
+        .findFirst()
+        .ifPresent(
+            node ->
+                problems.add(
+                    problems
+                        .at(Code.BACKUP_BESIDE_DATA, to.at())
+                        .saw(
+                            "the repository on '" + node + "', which holds data that is backed up",
+                            "a server outside of the cluster")
+                        .because("The backups would be lost together with that node.")));
+  }
+
+  private boolean isHost(String node, String host) {
+    Value.Fields fields = draft.nodes().get(node);
+    return host.equalsIgnoreCase(node)
+        || host.equalsIgnoreCase("localhost")
+        || IpAddress.parse(host).filter(draft.addresses(node)::contains).isPresent()
+        || (fields != null
+            && fields
+                .word("ssh")
+                .flatMap(ssh -> SshTarget.parse(ssh.text()))
+                .filter(ssh -> ssh.port().isEmpty() && ssh.host().equalsIgnoreCase(host))
+                .isPresent());
+  }
+}

@@ -1,0 +1,60 @@
+package io.cairn.cluster;
+
+/** Why a value cannot work that is right in the syntax of another tool. */
+final class Causes {
+  private Causes() {}
+
+  /** A sentence; empty where the rule says it all. */
+  static String of(TextRule rule, String text) {
+    if (text.length() > rule.longest()) {
+      return "It has %d characters; the limit is %d.".formatted(text.length(), rule.longest());
+    }
+    return switch (rule) {
+      case UNIT -> unit(text);
+      case READY -> ready(text);
+      case TIME_OF_DAY ->
+          text.matches("(?i)\\d+ ?[a-z]+|[a-z]+ly|.*[*/,].*")
+              ? "Backups run once a day. No other interval is supported."
+              : "";
+      case BACKUP_PLACE -> repository(text);
+      case IPMI -> text.matches("[^:]*:\\d+|.*]:\\d+") ? "Only port 623 is supported." : "";
+      default -> "";
+    };
+  }
+
+  private static String unit(String text) {
+    if (text.matches(".*@(?:\\.service)?")) {
+      return "This is a template. Name an instance after the @, as in postgresql@15-main.service.";
+    }
+    if (text.matches("(?:ocf|lsb|systemd|service):.*")) {
+      return "Cairn runs systemd units, not Pacemaker resource agents.";
+    }
+    return text.matches(".*\\.(?:" + TypingSlips.OTHER_UNITS + ")")
+        ? "The unit must be a service. The sockets, timers and paths that trigger it follow it."
+        : "";
+  }
+
+  private static String ready(String text) {
+    if (text.matches("(?:\\S*:|-)?\\d+(?:/tcp)?")) {
+      return "A port is a number from 1 to 65535.";
+    }
+    return text.matches("\\d[^:]*")
+        ? "The check asks one TCP port. For anything else, use a command."
+        : "";
+  }
+
+  private static String repository(String text) {
+    if (text.matches("(?:rest|b2|azure|gs|swift|rclone):.*")) {
+      return "Of restic's backends, Cairn supports SFTP, S3 and local directories.";
+    }
+    if (text.matches(".*[:/]~.*")) {
+      return "Write the path without ~/: a relative path starts in the home directory.";
+    }
+    if (text.matches("(?:sftp:)?[^/]*:\\d+:.*")) {
+      return "A port needs the URL form, as in sftp://cairn@backup.example.com:2222//srv/cairn.";
+    }
+    return text.matches("s3:(?://)?[^.:]*")
+        ? "Name the server before the bucket, as in s3:s3.amazonaws.com/cairn."
+        : "";
+  }
+}

@@ -1,0 +1,54 @@
+package io.cairn.cluster;
+
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The one spelling that the rest of the program gets of a value that has several. */
+final class Spellings {
+  private static final Pattern TIME = Pattern.compile("(\\d{1,2}):(\\d\\d)");
+
+  private Spellings() {}
+
+  /** Of a text that the rule accepts. */
+  static String usual(TextRule rule, String text) {
+    return switch (rule) {
+      case MOUNT -> text.replaceFirst("/$", "");
+      case COMMAND -> text.replaceFirst("\n\\z", "");
+      case READY -> ready(text.replaceFirst("\n\\z", ""));
+      case READY_TIMEOUT -> text.replace(" ", "").replaceFirst("(?<=\\d)$", "s");
+      // systemctl(1), "Parameter Syntax": .service is the default suffix
+      case UNIT -> text.endsWith(".service") ? text : text + ".service";
+      case IMAGE, DISK_IMAGE, DISK_OR_INSTALLER ->
+          text.startsWith("/") || text.matches("[a-z0-9]+/.*")
+              ? text
+              : text.replaceFirst("[/: -]", "/").toLowerCase(Locale.ROOT);
+      case TIME_OF_DAY -> time(text);
+      case BACKUP_PLACE -> repository(text.replaceFirst("^local:", "").replaceFirst("/$", ""));
+      case REDFISH -> text.startsWith("https://") ? text : "https://" + text;
+      case IPMI ->
+          text.replaceFirst("^(?:\\[(.*)]|([^:]*))(?::623)?$", "$1$2").replaceFirst("/.*", "");
+      default -> text;
+    };
+  }
+
+  private static String ready(String text) {
+    if (text.matches("(?:\\S*:)?\\d+/tcp") && !text.contains("://")) {
+      return text.replaceFirst("/tcp$", "");
+    }
+    return text.matches("[A-Za-z0-9.-]*:\\d+/\\S*") ? "http://" + text : text;
+  }
+
+  private static String time(String text) {
+    Matcher time = TIME.matcher(text);
+    return time.find() ? (time.group(1).length() == 1 ? "0" : "") + time.group() : BackupGrammar.AT;
+  }
+
+  // without a scheme restic uses HTTPS (internal/backend/s3/config.go)
+  private static String repository(String text) {
+    if (text.startsWith("s3:")) {
+      return text.replaceFirst("^s3:(?!https?://)(?://)?", "s3:https://");
+    }
+    return text.startsWith("/") || text.startsWith("sftp:") ? text : "sftp:" + text;
+  }
+}
