@@ -66,11 +66,14 @@ record BackupPlanner(Context context, Backup backup) {
         """
                 .formatted(
                     Shell.quote(cluster().name().text()),
-                    Shell.quote(backup.to()),
+                    Shell.quote(backup.location()),
                     backup.at(),
                     backup.days(),
                     backup.weeks(),
                     backup.months())
+            + (backup.sshOptions().isEmpty()
+                ? ""
+                : "ssh_options=" + Shell.quote(backup.sshOptions()) + "\n")
             + new Peculiarities(context, backup).of(node));
   }
 

@@ -26,7 +26,7 @@ verb=$1
 
 progress() { ( printf '%s\n' "$*" >&3 ) 2> /dev/null || printf '%s\n' "$*"; }
 
-login="-i $home/key -o BatchMode=yes -o ConnectTimeout=30 -o ServerAliveInterval=15 -o StrictHostKeyChecking=accept-new -o UserKnownHostsFile=$home/known_hosts"
+login="-i $home/key -o BatchMode=yes -o ConnectTimeout=30 -o ServerAliveInterval=15 -o StrictHostKeyChecking=accept-new -o UserKnownHostsFile=$home/known_hosts ${ssh_options-}"
 account=${to#sftp:}
 folder=${account#*:}
 account=${account%%:*}
