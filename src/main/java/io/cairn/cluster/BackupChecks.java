@@ -14,6 +14,10 @@ record BackupChecks(Draft draft, Stack stack, Problems problems) {
 
   private void check(Value.Fields backup) {
     backup.fields("keep").ifPresent(this::onceEach);
+    stack.bottomUp().stream()
+        .filter(name -> Draft.type(draft.layer(name)).offers() == Offer.SERVICE)
+        .flatMap(name -> Draft.over(draft.layer(name)).stream())
+        .forEach(this::noRawVolume);
     backup
         .word("to")
         .ifPresent(
@@ -40,6 +44,22 @@ record BackupChecks(Draft draft, Stack stack, Problems problems) {
                     .because("They are two names for the same setting."));
           }
         });
+  }
+
+  /** A restore would have to stop the service before it writes over the volume. */
+  private void noRawVolume(Value.Word over) {
+    Value.Fields below = draft.layers().get(over.text());
+    if (below != null
+        && List.of(Offer.VOLUME, Offer.THIN).contains(Draft.type(below).offers())
+        && !isLeftOut(over.text())) {
+      problems.add(
+          problems
+              .at(Code.WRONG_GROUND, over.at())
+              .saw("a service over the volume '" + over.text() + "', which is to be backed up", "")
+              .because("Cairn cannot back up a volume that a service uses as a block device.")
+              .correct(
+                  "'backup: false' for '" + over.text() + "', and back it up from its clients"));
+    }
   }
 
   private boolean isLeftOut(String name) {

@@ -68,12 +68,18 @@ final class ServiceGrammar {
       new LayerType(
           "service",
           Offer.SERVICE,
-          List.of(Offer.FILE_SYSTEM, Offer.SHARED, Offer.ADDRESS, Offer.SERVICE),
+          List.of(
+              Offer.FILE_SYSTEM,
+              Offer.SHARED,
+              Offer.VOLUME,
+              Offer.THIN,
+              Offer.ADDRESS,
+              Offer.SERVICE),
           "A service needs its data, its address, or another service.",
           Form.of(
               LayerGrammar.typeKey("service"),
               LayerGrammar.overSeveral(
-                  "What it needs: the file system with its data, its address, other services.",
+                  "What it needs: the file system or volume with its data, its address, other services.",
                   "[data, ip]"),
               Key.required(
                   "unit",

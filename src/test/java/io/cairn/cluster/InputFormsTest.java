@@ -193,6 +193,23 @@ final class InputFormsTest {
   }
 
   @Test
+  void serviceMayUseAVolumeButNotOneThatIsExpectedInTheBackup() {
+    String layers =
+        """
+          vg: { type: vg, over: r0 }
+          lun: { type: lv, over: vg, size: 1G }
+          tgt: { type: service, over: lun, unit: tgt }
+        """;
+    String text = FILE.replaceFirst("(?s)  data:.*\n(?=backup)", layers);
+    assertThat(errors(text)).singleElement().asString().contains("'backup: false' for 'lun'");
+    assertThat(errors(text.replace("1G", "1G, backup: false"))).isEmpty();
+    assertThat(errors(text.replaceFirst("backup: .*", "  f: { type: xfs, over: lun, mount: /f }")))
+        .singleElement()
+        .asString()
+        .contains("FILE-24");
+  }
+
+  @Test
   void drbdUsesTheOnlyNetworkIfThatIsPrivate() {
     String text = FILE.replaceAll(", address: 10.0.254..|  replication:.*\n", "");
     assertThat(cluster(text))
