@@ -161,6 +161,12 @@ final class YamlText {
     if (e.getProblem().contains("TAB")) {
       return problems.at(Code.TAB, spot).saw("a tab", "spaces: YAML does not indent with tabs");
     }
+    if (text.lines().skip(spot.line() - 1).limit(1).anyMatch(line -> line.startsWith("```"))) {
+      return problems
+          .at(Code.INVALID_YAML, spot)
+          .saw("a code fence of Markdown", "")
+          .correct("delete the lines with ```");
+    }
     Optional<Problem> slip = slip(spot).or(() -> title(spot));
     if (slip.isPresent()) {
       return slip.get();

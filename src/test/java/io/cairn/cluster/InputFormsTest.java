@@ -239,6 +239,14 @@ final class InputFormsTest {
   }
 
   @Test
+  void pastedCodeFenceIsNamed() {
+    assertThat(errors("```yaml\n" + FILE + "```\n"))
+        .singleElement()
+        .asString()
+        .contains("Markdown");
+  }
+
+  @Test
   void anchorMayBeMergedAnyNumberOfTimes() {
     String copies =
         IntStream.range(0, 200)

@@ -105,7 +105,7 @@ final class ReadyTest {
             SERVICE + ", ready: postgresql://db/app",
             SERVICE + ", ready: 80, ready-timeout: 9s",
             SERVICE + ", ready: 80, ready-timeout: 2h",
-            SERVICE + ", ready: 80, ready-timeout: 30",
+            SERVICE + ", ready: 80, ready-timeout: 9",
             SERVICE + ", ready-timeout: 30s",
             VM + ", ready: 80",
             VM + ", address: 10.1.0.40, ready: http://localhost")) {
@@ -158,7 +158,8 @@ final class ReadyTest {
     Stack stack = stack(SERVICE + ", ready: '" + command + "'").withDrbd(Map.of("r0", "n1"));
     ServiceEngine engine = new ServiceEngine();
     List<Probe> probes = engine.probes(stack.context().cluster(), new NodeName("n1"));
-    Probe probe = probes.getLast();
+    Probe probe =
+        probes.stream().filter(each -> each.name().equals("service:x")).findAny().orElseThrow();
     String systemctl = "systemctl() { echo db.service loaded active running; }\n";
     stack
         .node("n1")
