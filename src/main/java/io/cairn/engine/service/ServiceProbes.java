@@ -52,6 +52,7 @@ final class ServiceProbes {
     if (!Units.startsAtBoot(layer, cluster)) {
       script.append(new ServiceTriggers(layer, cluster).probe());
     }
+    script.append(new Listeners(layer, cluster).probe());
     script.append(Ids.probe(layer, ServiceUnit.mounts(layer, cluster)));
     return script.toString();
   }

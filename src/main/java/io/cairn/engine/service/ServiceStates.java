@@ -10,6 +10,7 @@ import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** How a service is on its nodes, and what will keep it from running on another. */
 record ServiceStates(Layer.Service layer, Context context) {
@@ -43,7 +44,7 @@ record ServiceStates(Layer.Service layer, Context context) {
             findings);
       }
       return switch (seen.ready().kind()) {
-        case ANSWERS -> state(node, Health.OK, Activity.inUse("running"), layer.unit(), findings);
+        case ANSWERS -> running(node, findings);
         case STARTING ->
             state(
                 node,
@@ -90,6 +91,16 @@ record ServiceStates(Layer.Service layer, Context context) {
               findings);
       default -> state(node, Health.FAILED, Activity.idle("stopped"), "it does not run", findings);
     };
+  }
+
+  private LayerState running(NodeName node, List<Finding> findings) {
+    Optional<Finding> unreachable = new Listeners(layer, context.cluster()).finding(node, context);
+    return state(
+        node,
+        Health.OK,
+        Activity.inUse("running"),
+        layer.unit(),
+        Stream.concat(findings.stream(), unreachable.stream()).toList());
   }
 
   private Optional<String> resting(NodeName node) {

@@ -1,0 +1,76 @@
+package io.cairn.engine.service;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.Finding;
+import io.cairn.engine.Reply;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.Endpoint;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A service over a floating IP that listens on loopback alone answers {@code ready}, and no client.
+ * That is a matter of its configuration, so neither a restart nor a failover would help.
+ */
+record Listeners(Layer.Service layer, Cluster cluster) {
+  private static final String WORD = "listens ";
+
+  private Optional<Layer.Address> floatingIp() {
+    return cluster.downFrom(layer).stream()
+        .filter(Layer.Address.class::isInstance)
+        .map(Layer.Address.class::cast)
+        .findFirst();
+  }
+
+  /** Empty where {@code ready} names a host: the service is then meant to listen there. */
+  private Optional<Integer> port() {
+    return layer
+        .ready()
+        .flatMap(ready -> ready.endpoint())
+        .filter(endpoint -> endpoint.host().isEmpty() && floatingIp().isPresent())
+        .map(Endpoint::port);
+  }
+
+  /** The fourth column of ss(8) is the local address. */
+  String probe() {
+    return port()
+        .map(
+            port ->
+                """
+                [ "$active" != active ] || ss --no-header --listening --tcp --numeric 'sport = :%d' 2> /dev/null |
+                  while read -r _ _ _ address _; do echo "%s$address"; done
+                """
+                    .formatted(port, WORD))
+        .orElse("");
+  }
+
+  Optional<Finding> finding(NodeName node, Context context) {
+    List<String> addresses =
+        context.facts(node).stream()
+            .flatMap(facts -> facts.reply(ServiceProbes.service(layer)).stream())
+            .map(Reply::out)
+            .flatMap(String::lines)
+            .filter(line -> line.startsWith(WORD))
+            .map(line -> line.substring(WORD.length()))
+            .toList();
+    if (addresses.isEmpty() || !addresses.stream().allMatch(Listeners::isLoopback)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Finding.warning("SERVICE-02", "A service does not listen on its floating IP")
+            .at(node + ": " + layer.name())
+            .saw(
+                "it listens on " + String.join(", ", addresses),
+                floatingIp().orElseThrow().address().address() + ", or all addresses")
+            .because(
+                "Clients on other machines are refused.",
+                "Change that on every node (PostgreSQL: listen_addresses, MariaDB: bind-address, Redis: bind), and restart"
+                    + " the service. If loopback is meant, write 'ready: localhost:PORT'."));
+  }
+
+  private static boolean isLoopback(String address) {
+    return address.startsWith("127.") || address.startsWith("[::1]");
+  }
+}
