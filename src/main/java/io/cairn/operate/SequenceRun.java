@@ -98,15 +98,7 @@ public final class SequenceRun implements AutoCloseable {
     for (int done = 1; done <= sequence.events().size() && wrong.isEmpty(); done++) {
       wrong = happen(sequence, done);
     }
-    // a survey takes an emulated node's processor from its recovery: so the samples go first
-    if (wrong.isEmpty()
-        && !Drills.await(
-            limit,
-            Duration.ofSeconds(10),
-            () -> {
-              nodes.forEach(this::keepPowered);
-              return isSettled() && isWhole(site.glance()) && isServed();
-            })) {
+    if (wrong.isEmpty() && !Drills.await(limit, Duration.ofSeconds(10), this::hasRecovered)) {
       wrong = Optional.of("With everything repaired, the cluster did not become healthy.");
     }
     close();
@@ -135,39 +127,64 @@ public final class SequenceRun implements AutoCloseable {
       return Optional.empty();
     }
     await(EFFECT, () -> false);
-    return settle(
-        node -> !sequence.awaits(done, Event.Kind.POWER_ON, node),
-        node -> !sequence.awaits(done, Event.Kind.MAINTAIN_DONE, node));
+    return settle(sequence, done);
+  }
+
+  /** Why the service is down. */
+  private enum Outage {
+    /** A node has quorum and a current replica. */
+    UNEXCUSED,
+    /** A node that has power does not answer yet. */
+    BOOT,
+    /** No node may serve. */
+    EXCUSED
   }
 
   /** Waits until the service answers, or it is clear that no node has to run it. */
-  private Optional<String> settle(Predicate<NodeName> hasPower, Predicate<NodeName> mayServe) {
+  private Optional<String> settle(Sequence sequence, int done) {
+    long begun = System.nanoTime();
+    while (!isServed()) {
+      Outage outage = outage(sequence, done);
+      boolean hasChanged =
+          await(
+              outage == Outage.EXCUSED ? IDLE : limit,
+              () -> isServed() || outage(sequence, done) != outage);
+      if (!hasChanged) {
+        return switch (outage) {
+          case UNEXCUSED ->
+              Optional.of("No service, though a node has quorum and a current replica.");
+          case BOOT -> Optional.of("A node that has power did not bring its replica up.");
+          case EXCUSED -> {
+            setting.progress().accept("  no service: no node has quorum and a current replica");
+            yield Optional.empty();
+          }
+        };
+      }
+      if (Duration.ofNanos(System.nanoTime() - begun).compareTo(limit.multipliedBy(3)) > 0) {
+        return Optional.of("The nodes come and go, and the service stays down.");
+      }
+    }
+    setting.progress().accept("  served by " + writer.answers().last().orElseThrow());
+    return Optional.empty();
+  }
+
+  private Outage outage(Sequence sequence, int done) {
+    List<NodeName> powered =
+        nodes.stream().filter(node -> !sequence.awaits(done, Event.Kind.POWER_ON, node)).toList();
+    powered.forEach(this::keepPowered);
     // without a watchdog, a node that is off with its BMC cannot be fenced
     boolean canFence =
         nodes.stream()
             .allMatch(
-                node -> hasPower.test(node) || site.cluster().node(node).fencing().watchdog());
-    Predicate<NodeName> mustServe =
-        mayServe.and(node -> canFence && samples().mustServe(node, System.nanoTime()));
-    BooleanSupplier isOpen =
-        () -> nodes.stream().anyMatch(mustServe.or(hasPower.and(node -> !isPresent(node))));
-    long begun = System.nanoTime();
-    while (!isServed()) {
-      nodes.stream().filter(hasPower).forEach(this::keepPowered);
-      if (!await(IDLE, () -> isOpen.getAsBoolean() || isServed())) {
-        setting.progress().accept("  no service: no node has quorum and a current replica");
-        return Optional.empty();
-      }
-      if (Duration.ofNanos(System.nanoTime() - begun).compareTo(limit) > 0) {
-        return nodes.stream()
-            .filter(mustServe)
-            .findFirst()
-            .map("No service, though %s has quorum and a current replica."::formatted);
-      }
-      await(Duration.ofSeconds(1), () -> false);
+                node -> powered.contains(node) || site.cluster().node(node).fencing().watchdog());
+    boolean isDue =
+        powered.stream()
+            .filter(node -> !sequence.awaits(done, Event.Kind.MAINTAIN_DONE, node))
+            .anyMatch(node -> samples().mustServe(node, System.nanoTime()));
+    if (canFence && isDue) {
+      return Outage.UNEXCUSED;
     }
-    setting.progress().accept("  served by " + writer.answers().last().orElseThrow());
-    return Optional.empty();
+    return powered.stream().allMatch(this::isPresent) ? Outage.EXCUSED : Outage.BOOT;
   }
 
   /** A fenced node stays off if its peer dies before powering it on: then a person does that. */
@@ -181,8 +198,14 @@ public final class SequenceRun implements AutoCloseable {
     return nodes.stream().allMatch(samples()::isSettled);
   }
 
-  private boolean isWhole(Context now) {
-    return setting.isHealthy().test(now) && !MaintenanceMode.isOn(now);
+  /** A survey takes an emulated node's processor from its recovery: so the samples go first. */
+  private boolean hasRecovered() {
+    nodes.forEach(this::keepPowered);
+    if (!isSettled()) {
+      return false;
+    }
+    Context now = site.glance();
+    return setting.isHealthy().test(now) && !MaintenanceMode.isOn(now) && isServed();
   }
 
   private boolean isPresent(NodeName node) {
