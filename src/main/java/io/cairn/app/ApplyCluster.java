@@ -10,6 +10,7 @@ import io.cairn.app.session.InteractiveApprover;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.engine.Context;
+import io.cairn.graph.Cluster;
 import io.cairn.operate.Apply;
 import io.cairn.plan.Planner;
 import io.cairn.plan.Selection;
@@ -19,21 +20,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** {@code cairn apply}: brings the cloud and the nodes to the declared state. */
 public record ApplyCluster(Invocation invocation) {
   /** Shows the plan for the selected part, and runs it once it is approved. */
   public Result run(SelectedNames names) {
-    Optional<CloudInstances> cloud = invocation.cloud();
-    cloud.ifPresent(instances -> instances.create(invocation.yes(), () -> {}));
-    Result result;
-    try (Session session = invocation.changing("cairn apply")) {
-      result = apply(session, names.in(session.cluster()), new InteractiveApprover(session));
-    }
-    if (result == Result.DONE && names.isAll()) {
-      cloud.ifPresent(CloudInstances::releaseUnused);
-    }
-    return result;
+    return apply(invocation.cloud(), names::in, InteractiveApprover::new);
   }
 
   /** Runs exactly the saved plan, or nothing. */
@@ -45,26 +38,28 @@ public record ApplyCluster(Invocation invocation) {
           "a saved plan changes nothing in the cloud, and there is something to do: 'cairn plan'"
               + " shows it. Nothing was changed.");
     }
+    return apply(cloud, _ -> plan.selection(), session -> new Agreed(plan, session));
+  }
+
+  private Result apply(
+      Optional<CloudInstances> cloud,
+      Function<Cluster, Selection> part,
+      Function<Session, Apply.Approver> approver) {
     cloud.ifPresent(instances -> instances.create(invocation.yes(), () -> {}));
+    Selection selection;
     Result result;
     try (Session session = invocation.changing("cairn apply")) {
-      result = apply(session, plan.selection(), new Agreed(plan, session));
+      selection = part.apply(session.cluster());
+      Context before = session.connection().survey();
+      FenceCredentials approval = new FenceCredentials(session, before, approver.apply(session));
+      Apply.Outcome outcome = Apply.run(session.connection(), before, selection, approval);
+      result = ApplyOutcomes.finish(outcome, invocation.source().text(), before, session);
     }
-    if (result == Result.DONE) {
+    // the part that was left out may still use a volume or an address
+    if (result == Result.DONE && selection.isAll()) {
       cloud.ifPresent(CloudInstances::releaseUnused);
     }
     return result;
-  }
-
-  private Result apply(Session session, Selection selection, Apply.Approver approver) {
-    Context before = session.connection().survey();
-    Apply.Outcome outcome =
-        Apply.run(
-            session.connection(),
-            before,
-            selection,
-            new FenceCredentials(session, before, approver));
-    return ApplyOutcomes.finish(outcome, invocation.source().text(), before, session);
   }
 
   private SavedPlan read(Path path) {

@@ -32,7 +32,7 @@ public record StartLab(Invocation invocation) {
       Context before = session.survey();
       Apply.Outcome outcome =
           Apply.run(session.connection(), before, new FenceCredentials(session, before, _ -> true));
-      Result result = ApplyOutcomes.report(outcome, session);
+      Result result = ApplyOutcomes.finish(outcome, invocation.source().text(), before, session);
       if (result == Result.DONE) {
         session.showStatus();
       }
