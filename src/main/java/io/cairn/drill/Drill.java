@@ -49,7 +49,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
               ? Optional.of("with two primaries, one node is fenced as soon as the link is cut")
               : withoutBmc();
       case HANG -> withoutBmc();
-      case BOARD ->
+      case BMC ->
           withoutBmc()
               .or(() -> unless(!fenceAddresses(node).isEmpty(), node + " has no BMC"))
               .or(() -> cannotBeCutOff(node));
@@ -140,7 +140,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
                   : "%s continues with the replica on %s")
               .formatted(node, others);
       case SERVICE -> "the killed processes are restarted";
-      case BOARD ->
+      case BMC ->
           hasWatchdog()
               ? "%s takes over once the watchdog of %s must have expired".formatted(others, node)
               : "no takeover until the BMC of %s answers; then %s takes over"
@@ -175,7 +175,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
               .formatted(node, others);
       case DISK -> "%s continues with the replica on %s".formatted(node, others);
       case SERVICE -> "the killed processes are restarted";
-      case BOARD -> "%s does not continue until the BMC of %s answers".formatted(others, node);
+      case BMC -> "%s does not continue until the BMC of %s answers".formatted(others, node);
       case STANDBY, ISOLATE, REBOOT, COROSYNC, ADDRESS, FREEZE, NIC, BROKEN, FULL, WITNESS ->
           throw new IllegalStateException("This is a bug in Cairn: no such drill here: " + failure);
     };
@@ -205,7 +205,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
     }
     return switch (failure) {
       case POWER, DISK -> isAutomatic() ? End.OTHER_NODE : End.SAME_NODE;
-      case HANG, BOARD, ISOLATE, REBOOT, COROSYNC, NIC -> End.OTHER_NODE;
+      case HANG, BMC, ISOLATE, REBOOT, COROSYNC, NIC -> End.OTHER_NODE;
       case LINK, LAN, LINKS, SECOND, STANDBY, ADDRESS, BROKEN, FULL, WITNESS -> End.SAME_NODE;
       case SERVICE, FREEZE -> End.ANY_NODE;
     };

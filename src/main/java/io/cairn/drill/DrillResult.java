@@ -101,7 +101,7 @@ public record DrillResult(
     if (!isAsExpected) {
       wrong.add(name + last.map(node -> " ended on " + node + ".").orElse(" never answered."));
     }
-    if (drill.failure() == Failure.BOARD
+    if (drill.failure() == Failure.BMC
         && !drill.hasWatchdog()
         && client.silence().compareTo(drill.failure().lasts().dividedBy(2)) < 0) {
       wrong.add("Another node took over although the BMC had not answered.");

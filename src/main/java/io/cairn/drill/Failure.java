@@ -14,7 +14,7 @@ public enum Failure {
   LINKS(45, "all links between the nodes are cut, and repaired"),
   DISK(45, "the active node loses its backing disk, and gets it back"),
   SERVICE(5, "the services, containers and VMs are killed"),
-  BOARD(60, "the active node loses power while its BMC does not answer"),
+  BMC(60, "the active node loses power while its BMC does not answer"),
   SECOND(30, "two failures in a row: the replication link is cut, then the power"),
   STANDBY(60, "the standby loses power, and its BMC does too"),
   ISOLATE(45, "the active node is cut off from its peer and the witness, but stays up"),
@@ -35,22 +35,29 @@ public enum Failure {
     this.text = text;
   }
 
-  /** By the word that a person types. */
+  /** By its word, or its identifier. */
   public static Optional<Failure> named(String word) {
-    return Arrays.stream(values()).filter(failure -> failure.word().equals(word)).findFirst();
+    return Arrays.stream(values())
+        .filter(failure -> failure.word().equals(word) || failure.id().equals(word))
+        .findFirst();
   }
 
-  /** What a person types. */
+  /** The name on the command line. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** What fails, in a few words. */
+  /** The name in JSON reports; it never changes. */
+  public String id() {
+    return this == BMC ? "board" : word();
+  }
+
+  /** A short description. */
   public String text() {
     return text;
   }
 
-  /** From its beginning until all of it has happened. */
+  /** The time from its start to its last event. */
   public Duration lasts() {
     return lasts;
   }

@@ -52,7 +52,7 @@ record FaultInjection(Drill drill) {
               "Kill the services, containers and VMs on " + node, signal("KILL", drill.services()));
       case FREEZE ->
           here("Send SIGSTOP to the services on " + node, signal("STOP", monitoredUnits()));
-      case BOARD -> blackout(node, drill.successors());
+      case BMC -> blackout(node, drill.successors());
       case STANDBY -> blackout(drill.successors().getFirst(), List.of(node));
       case SECOND ->
           here(

@@ -15,33 +15,33 @@ public record TakeoverPhases(Duration from) {
   /** As in {@code 1734991234.123456 db2 systemd[1]: Mounted srv-data.mount - ...}. */
   private static final Pattern LINE = Pattern.compile("(\\d+)\\.(\\d{6}) \\S+ (.*)");
 
-  private record Sign(String name, Pattern text) {
-    Sign(String name, String text) {
+  private record Marker(String name, Pattern text) {
+    Marker(String name, String text) {
       this(name, Pattern.compile(text));
     }
   }
 
-  /** Each is told once, when it was first seen. */
-  private static final List<Sign> SIGNS =
+  /** Each is reported at its first occurrence. */
+  private static final List<Marker> MARKERS =
       List.of(
-          new Sign("the other node is missed", "corosync\\S* .*A processor failed"),
-          new Sign("who is left agrees", "corosync\\S* .*\\[QUORUM\\] Members"),
-          new Sign("its power is cut", "pacemaker-fenced\\S* .*Operation '\\S+' targeting .*: OK"),
-          new Sign("the copy here is in use", "systemd\\S* Finished cairn-primary-"),
-          new Sign("its file systems are there", "systemd\\S* Mounted "),
-          new Sign("all over it runs", "systemd\\S* Reached target cairn-"));
+          new Marker("peer lost", "corosync\\S* .*A processor failed"),
+          new Marker("new membership", "corosync\\S* .*\\[QUORUM\\] Members"),
+          new Marker("peer fenced", "pacemaker-fenced\\S* .*Operation '\\S+' targeting .*: OK"),
+          new Marker("DRBD promoted", "systemd\\S* Finished cairn-primary-"),
+          new Marker("file systems mounted", "systemd\\S* Mounted "),
+          new Marker("services started", "systemd\\S* Reached target cairn-"));
 
-  /** Shell that prints what the journal has from that time. */
+  /** The command that prints the journal from that time on. */
   public String question() {
     return ("journalctl --output=short-unix --no-pager --quiet --since=@%d.%06d"
             + " --identifier=corosync --identifier=pacemaker-fenced --identifier=systemd")
         .formatted(from.toSeconds(), from.toNanosPart() / 1000);
   }
 
-  /** What is in the answer, in the order of time. */
+  /** The phases in that journal, in chronological order. */
   public List<DrillResult.Phase> read(String journal) {
     List<DrillResult.Phase> phases = new ArrayList<>();
-    List<Sign> left = new ArrayList<>(SIGNS);
+    List<Marker> left = new ArrayList<>(MARKERS);
     for (String line : journal.lines().toList()) {
       Matcher parts = LINE.matcher(line);
       if (parts.matches()) {
@@ -49,12 +49,12 @@ public record TakeoverPhases(Duration from) {
             Duration.ofSeconds(Long.parseLong(parts.group(1)))
                 .plusNanos(Long.parseLong(parts.group(2)) * 1000);
         left.stream()
-            .filter(sign -> sign.text().matcher(parts.group(3)).lookingAt())
+            .filter(marker -> marker.text().matcher(parts.group(3)).lookingAt())
             .findFirst()
             .ifPresent(
-                sign -> {
-                  left.remove(sign);
-                  phases.add(new DrillResult.Phase(sign.name(), at.minus(from)));
+                marker -> {
+                  left.remove(marker);
+                  phases.add(new DrillResult.Phase(marker.name(), at.minus(from)));
                 });
       }
     }

@@ -3,12 +3,14 @@ package io.cairn.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cli.Desk.Said;
+import io.cairn.drill.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -37,6 +39,24 @@ class CommandLineTest {
         .containsExactly("lab", "up", "-vf", "a", "--file=b", "x");
     String file = desk.file().toString();
     assertThat(desk.run("-f", file, "plan").out()).isEqualTo(desk.run("plan", "-f", file).out());
+  }
+
+  @Test
+  void betterNamesAreAliasesOfTheOlderOnes() {
+    CommandLine program = HelpTest.program();
+    for (CommandLine parent : List.of(program, subcommand(program, "lab"))) {
+      assertThat(subcommand(parent, "board")).isSameAs(subcommand(parent, "bmc"));
+    }
+    assertThat(subcommand(program, "replace").getCommandSpec().findOption("--recreate").names())
+        .contains("--anew");
+    CommandLine create = subcommand(subcommand(program, "snapshot"), "create");
+    assertThat(create.getCommandSpec().findOption("--size").names()).contains("--room");
+    assertThat(Failure.named("board")).isEqualTo(Failure.named("bmc")).contains(Failure.BMC);
+    assertThat(Failure.BMC.id()).isEqualTo("board");
+  }
+
+  private static CommandLine subcommand(CommandLine parent, String name) {
+    return Objects.requireNonNull(parent.getSubcommands().get(name), name);
   }
 
   @Test

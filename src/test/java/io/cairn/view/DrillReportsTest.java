@@ -67,8 +67,8 @@ class DrillReportsTest {
                         "true"),
                     Optional.of(Duration.ofSeconds(31)))),
             List.of(
-                new DrillResult.Phase("the copy here is in use", Duration.ofMillis(30_100)),
-                new DrillResult.Phase("all over it runs", Duration.ofMillis(33_200))),
+                new DrillResult.Phase("DRBD promoted", Duration.ofMillis(30_100)),
+                new DrillResult.Phase("services started", Duration.ofMillis(33_200))),
             Optional.of(Duration.ofSeconds(43)));
     DrillResult failed =
         new DrillResult(

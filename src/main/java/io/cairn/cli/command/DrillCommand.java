@@ -128,7 +128,7 @@ public final class DrillCommand implements Callable<Integer> {
   }
 
   private static Failure named(String word) {
-    return Failure.named(word.equals("bmc") ? "board" : word)
+    return Failure.named(word)
         .orElseThrow(
             () -> new UserException("there is no drill '" + word + "'. For a list: cairn drill"));
   }

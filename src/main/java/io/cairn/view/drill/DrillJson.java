@@ -23,7 +23,7 @@ public final class DrillJson {
   private static JsonNode of(DrillResult drilled) {
     ObjectNode one =
         Json.object()
-            .put("failure", drilled.drill().failure().word())
+            .put("failure", drilled.drill().failure().id())
             .put("node", drilled.drill().node().text())
             .put("begun", drilled.begun().toString())
             .put("expected", drilled.drill().expected())
