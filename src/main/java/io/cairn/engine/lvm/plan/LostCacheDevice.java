@@ -124,9 +124,16 @@ public record LostCacheDevice(VgLayers layers, NodeName node, Context context, L
     if (there.isEmpty()) {
       return Optional.of("the cache of " + volume.name() + " is unattached and incomplete");
     }
+    // LVM reports no mode for an inactive cache. The declared mode stands in for it here; the
+    // step's guard reads the real one from the metadata.
     boolean isWritethrough =
         there.get().shape().kind() == Cache.Kind.DM_CACHE
-            && !there.get().isOtherThan(Cache.Mode.WRITETHROUGH);
+            && !there.get().isOtherThan(Cache.Mode.WRITETHROUGH)
+            && (there.get().volume().cache().isPresent()
+                || volume
+                    .cache()
+                    .filter(cache -> cache.mode() == Cache.Mode.WRITETHROUGH)
+                    .isPresent());
     if (!there.get().isOurs()) {
       return Optional.of("the cache of " + volume.name() + " was not created by Cairn");
     }

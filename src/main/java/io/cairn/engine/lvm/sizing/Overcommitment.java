@@ -26,7 +26,7 @@ public record Overcommitment(List<Layer.ThinVolume> volumes, Size data) {
 
   /** The virtual size in percent of the pool's size, rounded down. */
   public long percent() {
-    return data.bytes() == 0 ? 0 : seeming().bytes() / (data.bytes() / 100 + 1);
+    return data.bytes() == 0 ? 0 : (long) (100.0 * seeming().bytes() / data.bytes());
   }
 
   /** The sum in words, if the pool is overcommitted. */

@@ -24,7 +24,11 @@ class LostCacheDeviceTest {
 
   /** What LVM shows of a device that it cannot find, as in the recorded {@code missing-pv}. */
   private static Stack lost(UnaryOperator<String> lvs) {
-    Stack stack = Nodes.applied(Nodes.APPLIED, "2.03.16");
+    return lost(Nodes.APPLIED, lvs);
+  }
+
+  private static Stack lost(String layers, UnaryOperator<String> lvs) {
+    Stack stack = Nodes.applied(layers, "2.03.16");
     stack
         .node("n1")
         .reply(
@@ -96,6 +100,15 @@ class LostCacheDeviceTest {
             LvmEngine.Loss.Bearable.class,
             bearable -> Golden.check("lvm/lost-device.txt", Stack.text(bearable.steps())));
     assertThat(codes(lost(lvs -> lvs))).containsExactly("LVM-32");
+  }
+
+  @Test
+  void inactiveCacheIsTakenForItsDeclaredMode() {
+    UnaryOperator<String> inactive =
+        lvs -> lvs.replaceAll("\"cache_total_blocks\":\"\\d+\"", "\"cache_total_blocks\":\"\"");
+    assertThat(loss(lost(inactive))).isInstanceOf(LvmEngine.Loss.Bearable.class);
+    String writeback = Nodes.APPLIED.replace("writethrough", "writeback");
+    assertThat(loss(lost(writeback, inactive))).isInstanceOf(LvmEngine.Loss.Final.class);
   }
 
   @Test
