@@ -5,7 +5,6 @@ import io.cairn.app.session.AllEngines;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.yaml.Problem;
 import io.cairn.diagnostic.Finding;
-import io.cairn.diagnostic.Location;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -27,7 +26,7 @@ public record CheckFile(ClusterFile file, List<Finding> findings) {
 
   /** The warnings of the parser, followed by the findings of the engines. */
   public List<Finding> all() {
-    return Stream.concat(file.warnings().stream().map(CheckFile::finding), findings.stream())
+    return Stream.concat(file.warnings().stream().map(Problem::finding), findings.stream())
         .toList();
   }
 
@@ -38,20 +37,5 @@ public record CheckFile(ClusterFile file, List<Finding> findings) {
       return Result.FAILED;
     }
     return found.contains(Finding.Severity.WARNING) ? Result.ATTENTION : Result.DONE;
-  }
-
-  public static Finding finding(Problem problem) {
-    String code = problem.code().id();
-    String title = problem.code().title();
-    Finding start =
-        switch (problem.severity()) {
-          case ERROR -> Finding.error(code, title);
-          case WARNING -> Finding.warning(code, title);
-          case NOTE -> Finding.note(code, title);
-        };
-    return start
-        .at(Location.of(problem.position().toString()))
-        .saw(problem.seen(), problem.wanted())
-        .because(problem.why(), problem.correction());
   }
 }

@@ -14,7 +14,6 @@ import io.cairn.graph.NodeName;
 import io.cairn.graph.unit.Plural;
 import io.cairn.operate.SequenceRun;
 import io.cairn.provider.lab.Lab;
-import io.cairn.provider.lab.LabPaths;
 import io.cairn.view.drill.DrillText;
 import io.cairn.view.status.Status;
 import io.cairn.view.status.Verdict;
@@ -89,7 +88,7 @@ public record RandomDrill(Session session, Layer.Drbd resource, Layer.FileSystem
             new SplittableRandom(seed)::nextInt,
             new Sequence.Machines(active, standby.getFirst(), cluster.policy().witness()));
     session.say("Seed %d, with %s active on %s:".formatted(seed, resource.name(), active));
-    Lab lab = new Lab(cluster.name(), LabPaths.ofUser(System.getenv()), _ -> {});
+    Lab lab = Lab.ofUser(cluster.name(), _ -> {});
     SequenceRun.Setting setting =
         new SequenceRun.Setting(
             session.connection(),

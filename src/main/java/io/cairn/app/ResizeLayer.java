@@ -8,6 +8,7 @@ import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.edit.SizeEdit;
+import io.cairn.diagnostic.Code;
 import io.cairn.engine.LayerGuide;
 import io.cairn.engine.Resizing;
 import io.cairn.engine.lvm.check.VolumeSizes;
@@ -173,7 +174,7 @@ public record ResizeLayer(Invocation invocation, String layer, String size, Chan
 
   private static boolean isKeptLarger(Layer sized, Planner.Result planned) {
     return planned.findings().stream()
-        .filter(finding -> finding.code().equals(VolumeSizes.LARGER))
+        .filter(finding -> finding.is(Code.LVM_LV_LARGER))
         .anyMatch(finding -> finding.location().isOf(sized.name()));
   }
 }

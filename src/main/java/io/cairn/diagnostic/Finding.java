@@ -5,8 +5,6 @@ import io.cairn.shell.Printable;
 /**
  * An error, warning or note, worded so that the user can act on it.
  *
- * @param code stable, as in {@code DRBD-03}
- * @param title without names, as in {@code Peers of different size}
  * @param seen what was seen there
  * @param wanted what should be there instead
  * @param why why it matters
@@ -14,8 +12,7 @@ import io.cairn.shell.Printable;
  */
 public record Finding(
     Severity severity,
-    String code,
-    String title,
+    MessageCode kind,
     Location location,
     String seen,
     String wanted,
@@ -39,33 +36,45 @@ public record Finding(
    * An error: nothing is applied while it stands. Completed by {@link #at}, {@link #saw}, {@link
    * #because}.
    */
-  public static Finding error(String code, String title) {
-    return new Finding(Severity.ERROR, code, title, Location.of(""), "", "", "", "");
+  public static Finding error(MessageCode kind) {
+    return new Finding(Severity.ERROR, kind, Location.of(""), "", "", "", "");
   }
 
   /** A warning: shown, and the work goes on. */
-  public static Finding warning(String code, String title) {
-    return new Finding(Severity.WARNING, code, title, Location.of(""), "", "", "", "");
+  public static Finding warning(MessageCode kind) {
+    return new Finding(Severity.WARNING, kind, Location.of(""), "", "", "", "");
   }
 
   /** A note: nothing is wrong. */
-  public static Finding note(String code, String title) {
-    return new Finding(Severity.NOTE, code, title, Location.of(""), "", "", "", "");
+  public static Finding note(MessageCode kind) {
+    return new Finding(Severity.NOTE, kind, Location.of(""), "", "", "", "");
   }
 
   /** Sets the location. */
   public Finding at(Location location) {
-    return new Finding(severity, code, title, location, seen, wanted, why, correction);
+    return new Finding(severity, kind, location, seen, wanted, why, correction);
   }
 
   /** What was seen, and what should be there instead. */
   public Finding saw(String seen, String wanted) {
-    return new Finding(severity, code, title, location, seen, wanted, why, correction);
+    return new Finding(severity, kind, location, seen, wanted, why, correction);
   }
 
   /** Why it matters, and what to do. */
   public Finding because(String why, String correction) {
-    return new Finding(severity, code, title, location, seen, wanted, why, correction);
+    return new Finding(severity, kind, location, seen, wanted, why, correction);
+  }
+
+  public String code() {
+    return kind.id();
+  }
+
+  public String title() {
+    return kind.title();
+  }
+
+  public boolean is(MessageCode other) {
+    return kind.equals(other);
   }
 
   /** The text of the location. */

@@ -118,6 +118,6 @@ public record LayerState(
     }
   }
 
-  /** The disk states of a DRBD resource as one node sees them. */
-  public record Replica(DiskState disk, DiskState peerDisk, boolean isConnected) {}
+  /** The replica of a DRBD resource on one node. */
+  public record Replica(DiskState disk) {}
 }

@@ -1,5 +1,6 @@
 package io.cairn.engine;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.fact.NodeFacts;
@@ -22,8 +23,6 @@ import java.util.stream.Stream;
  * concern r1 where {@code drbd:r1} answered.
  */
 public record UnansweredProbes(Context context) {
-  /** The finding about suspended I/O. It rests on /proc/drbd alone, so it is always kept. */
-  public static final String IO_SUSPENDED = "DRBD-45";
 
   /** One error for each node with a probe that did not answer. */
   public List<Finding> findings() {
@@ -113,7 +112,7 @@ public record UnansweredProbes(Context context) {
   }
 
   private static List<Finding> certain(List<Finding> findings) {
-    return findings.stream().filter(finding -> finding.code().equals(IO_SUSPENDED)).toList();
+    return findings.stream().filter(finding -> finding.is(Code.DRBD_IO_SUSPENDED)).toList();
   }
 
   private Optional<String> missing(Engine engine, NodeName node, LayerName layer) {
@@ -166,7 +165,7 @@ public record UnansweredProbes(Context context) {
         byReason.entrySet().stream()
             .map(reason -> reason.getValue() + ": " + reason.getKey())
             .collect(Collectors.joining("; "));
-    return Finding.error("NODE-19", "Probe did not answer")
+    return Finding.error(Code.NODE_PROBE_UNANSWERED)
         .at(Location.of(node))
         .saw(seen, "an answer from every probe")
         .because(

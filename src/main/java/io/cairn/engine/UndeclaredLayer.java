@@ -1,5 +1,6 @@
 package io.cairn.engine;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 
@@ -16,11 +17,12 @@ public final class UndeclaredLayer {
    * @param seen the object, as in {@code a volume of 10 GiB}
    * @param wayOut how to declare it again or remove it
    */
-  public static Finding finding(String code, String place, String seen, String wayOut) {
-    return Finding.warning(code, "Made by Cairn, and not in the cluster file")
+  public static Finding finding(Code code, String place, String seen, String wayOut) {
+    return Finding.warning(code)
         .at(Location.of(place))
         .saw(seen, "")
-        .because("Cairn leaves it as it is: it takes its room, and is not looked after.", wayOut);
+        .because(
+            "Cairn leaves it unchanged: it still uses disk space, and is not monitored.", wayOut);
   }
 
   /** Advice on declaring the layer again or removing it, when only the user knows its line. */

@@ -1,8 +1,9 @@
 package io.cairn.load;
 
+import static io.cairn.shell.Jackson.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.shell.Shell;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +33,6 @@ public sealed interface Load {
    * @param folder where the file system is mounted
    */
   record Files(String folder) implements Load {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     @Override
     public String tool() {

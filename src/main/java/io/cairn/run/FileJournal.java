@@ -1,7 +1,8 @@
 package io.cairn.run;
 
+import static io.cairn.shell.Jackson.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.engine.step.Action;
 import io.cairn.shell.Reply;
@@ -16,7 +17,6 @@ import java.util.Optional;
 
 /** The journal as a file of JSON lines beside the cluster file, only ever appended to. */
 public final class FileJournal implements Journal {
-  private final ObjectMapper mapper = new ObjectMapper();
   private final Path file;
   private final Clock clock;
 
@@ -56,8 +56,7 @@ public final class FileJournal implements Journal {
   }
 
   private ObjectNode entry(String where, String step) {
-    return mapper
-        .createObjectNode()
+    return JSON.createObjectNode()
         .put("time", clock.instant().toString())
         .put("node", where)
         .put("step", step);
@@ -67,7 +66,7 @@ public final class FileJournal implements Journal {
     try {
       Files.writeString(
           file,
-          mapper.writeValueAsString(entry) + "\n",
+          JSON.writeValueAsString(entry) + "\n",
           StandardOpenOption.CREATE,
           StandardOpenOption.APPEND);
     } catch (JsonProcessingException e) {

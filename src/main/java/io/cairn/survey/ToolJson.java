@@ -1,14 +1,14 @@
 package io.cairn.survey;
 
+import static io.cairn.shell.Jackson.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.cairn.shell.Reply;
 
 /** A parser for the JSON output of tools. */
 final class ToolJson {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private ToolJson() {}
 
@@ -18,7 +18,7 @@ final class ToolJson {
       return MissingNode.getInstance();
     }
     try {
-      return MAPPER.readTree(reply.out());
+      return JSON.readTree(reply.out());
     } catch (JsonProcessingException e) {
       throw new UnreadableReply("not JSON: " + e.getOriginalMessage(), e);
     }

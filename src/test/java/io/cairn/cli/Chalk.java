@@ -2,6 +2,7 @@ package io.cairn.cli;
 
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
+import io.cairn.diagnostic.TestCode;
 import io.cairn.engine.Activatable;
 import io.cairn.engine.Activity;
 import io.cairn.engine.Context;
@@ -189,7 +190,7 @@ final class Chalk implements FakeLayerEngine, Activatable {
     return context.observed().unreachable().entrySet().stream()
         .map(
             silent ->
-                Finding.error("CHALK-01", "Node unreachable")
+                Finding.error(new TestCode("CHALK-01", "Node unreachable"))
                     .at(Location.of(silent.getKey()))
                     .saw(silent.getValue(), "an answer"))
         .toList();

@@ -6,7 +6,7 @@ import io.cairn.Golden;
 import io.cairn.app.file.Examples;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
-import io.cairn.cluster.yaml.ProblemCode;
+import io.cairn.diagnostic.ProblemCode;
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.BlockDevices.Medium;
 import io.cairn.engine.network.NicAddress;

@@ -2,6 +2,7 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -71,7 +72,7 @@ class RefusalsTest {
     assertThat(result.isRefused()).isTrue();
     assertThat(result.findings())
         .containsExactly(
-            Finding.error("LVM-17", "Logical volumes do not fit into the volume group")
+            Finding.error(Code.LVM_VG_TOO_SMALL)
                 .at(Location.on(new NodeName("right"), new LayerName("data")))
                 .saw(
                     "128 for homelv + 64 for maillv = 192 extents (768 MiB) of 127 extents (508 MiB) in"

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.Golden;
 import io.cairn.app.InspectCluster;
 import io.cairn.app.session.AllEngines;
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -336,7 +337,7 @@ class SnapshotsTest {
                     Size.mebibytes(20), Optional.of(100.0), Snapshot.Validity.LOST)));
     assertThat(Planner.plan(full).findings())
         .contains(
-            Finding.warning("LVM-48", "Snapshot is invalid")
+            Finding.warning(Code.LVM_SNAPSHOT_INVALID)
                 .at(Location.on(new NodeName("left"), "data/homelv.small"))
                 .saw("more changes than fit into its 20 MiB", "enough space for the changes")
                 .because(
@@ -348,7 +349,7 @@ class SnapshotsTest {
   void tellsWhenASnapshotCannotGrowAnyMore() {
     assertThat(Planner.plan(withSnapshot("swi-a-s---", "61.20")).findings())
         .contains(
-            Finding.warning("LVM-49", "Snapshot cannot be extended")
+            Finding.warning(Code.LVM_SNAPSHOT_CANNOT_GROW)
                 .at(Location.on(new NodeName("left"), "data/homelv.small"))
                 .saw(
                     "61 % of 20 MiB used, and 2 extents (8 MiB) free in data",

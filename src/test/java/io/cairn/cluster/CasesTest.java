@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.Golden;
 import io.cairn.cluster.yaml.FileText;
 import io.cairn.cluster.yaml.Problem;
-import io.cairn.cluster.yaml.ProblemCode;
+import io.cairn.diagnostic.ProblemCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

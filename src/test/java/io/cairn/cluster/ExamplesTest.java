@@ -3,7 +3,7 @@ package io.cairn.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cluster.yaml.Problem;
-import io.cairn.cluster.yaml.ProblemCode;
+import io.cairn.diagnostic.ProblemCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.cairn.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.cluster.yaml.ProblemCode;
 import io.cairn.cluster.yaml.SchemaTest;
+import io.cairn.diagnostic.ProblemCode;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
 import io.cairn.cluster.yaml.FileText;
 import io.cairn.cluster.yaml.Problem;
-import io.cairn.cluster.yaml.ProblemCode;
+import io.cairn.diagnostic.ProblemCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,10 +26,10 @@ final class MessagesPage {
 
       # Messages
 
-      Each message has a code, the place, what is expected, why it matters, and a fix. This page has them by their codes.
-      While an *error* stands, nothing is applied. A *warning* stops nothing.
+      Each message has a code, a location, the expected state, the reason, and a fix. This page lists the messages by code.
+      An *error* blocks `apply`. A *warning* does not.
 
-      Words in capitals and `…` stand for what Cairn finds: a name, a node, a device. Copy commands from the message, which has them.
+      Words in capitals and `…` are placeholders for names, nodes and devices. Copy commands from the actual message.
       """;
 
   private static final String FILE_HEAD =
@@ -38,30 +38,30 @@ final class MessagesPage {
       ## FILE: the cluster file
 
       `cairn check` shows each with its line. An editor with the [schema](cluster-file.md#in-an-editor) marks FILE-10 to
-      FILE-19 while you type. FILE-70 to FILE-78 are warnings, FILE-79, 88 and 90 are notes.
+      FILE-19 while you type. Codes are errors unless they are marked otherwise.
 
-      | code | what | for example | what to do |
+      | code | problem | example | fix |
       |---|---|---|---|
       """;
 
   private static final Map<String, String> GROUPS =
       Map.ofEntries(
-          Map.entry("ADDRESS", "addresses"),
+          Map.entry("ADDRESS", "floating IPs"),
           Map.entry("DISK", "disks and partitions"),
           Map.entry("DRBD", "replication"),
           Map.entry("FS", "file systems"),
           Map.entry("BACKUP", "backups"),
-          Map.entry("FW", "who is let in"),
+          Map.entry("FW", "firewall"),
           Map.entry("GL", "GlusterFS volumes"),
-          Map.entry("HA", "failover by itself"),
+          Map.entry("HA", "automatic failover"),
           Map.entry("KVM", "virtual machines"),
           Map.entry("LVM", "volume groups, volumes, pools, caches"),
           Map.entry("LXC", "containers"),
           Map.entry("NET", "networks"),
-          Map.entry("NODE", "servers"),
-          Map.entry("RAID", "arrays"),
+          Map.entry("NODE", "nodes"),
+          Map.entry("RAID", "RAID arrays"),
           Map.entry("SERVICE", "services"),
-          Map.entry("SNAP", "snapshots by schedule"));
+          Map.entry("SNAP", "scheduled snapshots"));
 
   private static final Pattern PAGE = Pattern.compile("docs/([\\w-]+\\.md), \"([^\"]+)\"");
 
@@ -108,7 +108,7 @@ final class MessagesPage {
 
   private static String row(ProblemCode code, Map<ProblemCode, Problem> examples) {
     Problem example = examples.get(code);
-    List<String> cells = new ArrayList<>(List.of(code.id(), code.title()));
+    List<String> cells = new ArrayList<>(List.of(code.id(), code.title() + mark(code)));
     if (example == null) {
       cells.addAll(List.of("", ""));
     } else {
@@ -120,6 +120,14 @@ final class MessagesPage {
     return cells.stream()
         .map(cell -> cell.replaceAll("\\s*\n\\s*", " ").replace("|", "\\|"))
         .collect(Collectors.joining(" | ", "| ", " |\n"));
+  }
+
+  private static String mark(ProblemCode code) {
+    return switch (code.severity()) {
+      case ERROR -> "";
+      case WARNING -> " (warning)";
+      case NOTE -> " (note)";
+    };
   }
 
   private static String entry(List<PossibleFinding> same) {
@@ -154,7 +162,7 @@ final class MessagesPage {
     return text.replaceAll("…{2,}", "…")
         .replaceFirst(
             "^(…|[A-Z-]+)( Nothing was changed\\.)?$",
-            "The message says it: it depends on what is there.$2");
+            "See the message: this depends on the state of the node.$2");
   }
 
   /** What is said of other pages of the manual. */

@@ -3,8 +3,10 @@ package io.cairn.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
+import io.cairn.diagnostic.Code;
+import io.cairn.diagnostic.MessageCode;
+import io.cairn.diagnostic.ProblemCode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,24 +17,19 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class MessagesTest {
-  private static final Pattern CODE = Pattern.compile("\"([A-Z]+-\\d\\d)\"");
-
   @Test
   void pageFollowsFromTheSource() throws IOException {
     Golden.check(Path.of("docs/messages.md"), MessagesPage.text());
   }
 
-  /** Also those that no method of {@code Finding} is called with directly. */
   @Test
-  void everyCodeOfTheSourceIsThere() throws IOException {
-    Set<String> codes = new TreeSet<>();
-    try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
-      for (Path file : files.filter(it -> it.toString().endsWith(".java")).toList()) {
-        CODE.matcher(Files.readString(file)).results().forEach(code -> codes.add(code.group(1)));
-      }
-    }
+  void everyCodeOfTheCataloguesIsOnThePage() throws IOException {
+    Set<String> codes =
+        Stream.<MessageCode>concat(Stream.of(Code.values()), Stream.of(ProblemCode.values()))
+            .map(MessageCode::id)
+            .collect(Collectors.toSet());
     Set<String> told =
-        Pattern.compile("(?m)^(?:### |\\| )([A-Z]+-\\d\\d)")
+        Pattern.compile("(?m)^(?:### |\\| )([A-Z]+-\\d+)")
             .matcher(MessagesPage.text())
             .results()
             .map((MatchResult entry) -> entry.group(1))

@@ -4,6 +4,7 @@ import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
+import io.cairn.diagnostic.Code;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,18 +17,22 @@ import java.util.stream.Stream;
  *
  * @param severity {@code error}, {@code warning} or {@code note}
  */
-record PossibleFinding(String code, String severity, String title, String why, String correction) {
-  private static final String CODE = "[A-Z]+-\\d\\d";
+record PossibleFinding(Code kind, String severity, String why, String correction) {
+  private static final String CODE = "Code\\.[A-Z0-9_]+";
   private static final String BEGINNING = "(Finding\\.)?(error|warning|note)";
+
+  String code() {
+    return kind.id();
+  }
+
+  String title() {
+    return kind.title();
+  }
 
   /** Those of all engines; one code can have several. */
   static List<PossibleFinding> all() throws IOException {
     List<SourceMethod> methods = SourceMethod.all();
-    return methods.stream()
-        .flatMap(method -> in(method, methods))
-        .filter(finding -> finding.code().matches(CODE))
-        .distinct()
-        .toList();
+    return methods.stream().flatMap(method -> in(method, methods)).distinct().toList();
   }
 
   private static Stream<PossibleFinding> in(SourceMethod method, List<SourceMethod> all) {
@@ -46,7 +51,7 @@ record PossibleFinding(String code, String severity, String title, String why, S
     for (int names = 0; names < 4; names++) {
       List<MethodInvocationTree> begun =
           SourceMethod.calls(from).stream()
-              .filter(call -> call.getArguments().size() == 2)
+              .filter(call -> call.getArguments().size() == 1)
               .filter(call -> call.getMethodSelect().toString().matches(BEGINNING))
               .toList();
       ExpressionTree behind = method.text(Map.of()).tree(root(from));
@@ -79,16 +84,15 @@ record PossibleFinding(String code, String severity, String title, String why, S
             .toList();
     String select = begun.getMethodSelect().toString();
     return given(method, parts, all, 3).stream()
+        .map(given -> parts.stream().map(method.text(given)::of).toList())
+        .filter(texts -> texts.getFirst().matches(CODE))
         .map(
-            given -> {
-              List<String> said = parts.stream().map(method.text(given)::of).toList();
-              return new PossibleFinding(
-                  said.get(0),
-                  select.substring(select.indexOf('.') + 1),
-                  said.get(1),
-                  said.get(2),
-                  said.get(3));
-            });
+            texts ->
+                new PossibleFinding(
+                    Code.valueOf(texts.get(0).substring("Code.".length())),
+                    select.substring(select.indexOf('.') + 1),
+                    texts.get(1),
+                    texts.get(2)));
   }
 
   /** Where parts of it are parameters of the method: what each of its callers hands over. */

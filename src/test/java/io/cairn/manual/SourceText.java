@@ -64,6 +64,9 @@ record SourceText(
   }
 
   private String named(String name) {
+    if (name.startsWith("Code.")) {
+      return name;
+    }
     if (name.startsWith("Manual.")) {
       return Manual.valueOf(name.substring("Manual.".length())).toString();
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
-import io.cairn.cluster.yaml.Problem;
-import io.cairn.cluster.yaml.ProblemCode;
+import io.cairn.diagnostic.Finding;
+import io.cairn.diagnostic.ProblemCode;
 import io.cairn.proposal.HeartbeatProposal.Result;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -119,7 +119,7 @@ class HeartbeatProposalTest {
               instanceof ParseResult.Rejected(var problems)) {
         assertThat(problems)
             .as("seed %d\n%s", seed, text)
-            .filteredOn(problem -> problem.severity() == Problem.Severity.ERROR)
+            .filteredOn(problem -> problem.severity() == Finding.Severity.ERROR)
             .allMatch(problem -> problem.code() == ProblemCode.ADDRESS_TWICE);
       }
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
+import io.cairn.diagnostic.TestCode;
 import io.cairn.engine.Activity;
 import io.cairn.engine.FakePrograms;
 import io.cairn.engine.Health;
@@ -86,7 +87,7 @@ class NodeOutputTest {
   @Test
   void findingsAndStatesThatQuoteANodeArePrintable() {
     Finding finding =
-        Finding.warning("A", "B")
+        Finding.warning(new TestCode("A", "B"))
             .at(Location.of(PRINTED))
             .saw(PRINTED, "")
             .because(PRINTED, PRINTED);

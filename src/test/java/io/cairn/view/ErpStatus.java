@@ -6,6 +6,7 @@ import static io.cairn.view.Erp.layer;
 
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
+import io.cairn.diagnostic.TestCode;
 import io.cairn.engine.Activity;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
@@ -36,7 +37,7 @@ import java.util.Set;
 /** States of the ERP example. */
 public final class ErpStatus {
   static final Finding OUT_OF_SYNC =
-      Finding.warning("DRBD-11", "Peer not up to date")
+      Finding.warning(new TestCode("DRBD-11", "Peer not up to date"))
           .at(Location.of("r0 on node2"))
           .saw("Inconsistent", "UpToDate")
           .because(

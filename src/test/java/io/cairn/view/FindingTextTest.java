@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.Golden;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
+import io.cairn.diagnostic.TestCode;
 import io.cairn.view.terminal.Screen;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FindingTextTest {
   private static final Finding CLOCKS =
-      Finding.warning("TIME-01", "Clocks apart")
+      Finding.warning(new TestCode("TIME-01", "Clocks apart"))
           .at(Location.of("node2"))
           .saw("4.2 s behind this machine", "less than 1 s")
           .because(
@@ -19,12 +20,12 @@ class FindingTextTest {
                   + " from the future.",
               "let chrony step the clock:\nchronyc makestep");
   private static final Finding SIZES =
-      Finding.error("DRBD-03", "Peers of different size")
+      Finding.error(new TestCode("DRBD-03", "Peers of different size"))
           .at(Location.of("r0"))
           .saw("node1 offers 1000 MiB, node2 900 MiB", "the same number of sectors on both")
           .because("DRBD takes the smaller one; the rest is lost.", "set size: 900M in layer p0");
   private static final Finding KEY =
-      Finding.error("FILE-02", "Unknown key")
+      Finding.error(new TestCode("FILE-02", "Unknown key"))
           .at(Location.of("cluster.yaml:12:5"))
           .saw("mont\n  store1: { type: btrfs, mont: /srv }\n                           ^", "")
           .because("", "did you mean 'mount'?");

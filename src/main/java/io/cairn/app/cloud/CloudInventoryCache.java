@@ -1,7 +1,8 @@
 package io.cairn.app.cloud;
 
+import static io.cairn.shell.Jackson.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.app.port.Reporter;
 import io.cairn.graph.Cluster;
@@ -20,7 +21,6 @@ import java.util.Optional;
 
 /** The cloud's last answer about a cluster's instances, for a failover while its API is down. */
 final class CloudInventoryCache {
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path file;
 

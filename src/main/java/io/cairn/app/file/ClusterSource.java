@@ -6,6 +6,7 @@ import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
 import io.cairn.cluster.yaml.FileText;
 import io.cairn.cluster.yaml.Problem;
+import io.cairn.diagnostic.Finding;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.ProvisionedNode;
 import io.cairn.graph.Sha256;
@@ -56,7 +57,7 @@ public final class ClusterSource {
     ClusterFile parsed = accepted(parsed());
     reporter.problems(
         parsed.warnings().stream()
-            .filter(problem -> problem.severity() != Problem.Severity.NOTE)
+            .filter(problem -> problem.severity() != Finding.Severity.NOTE)
             .toList());
     return parsed;
   }
@@ -87,7 +88,7 @@ public final class ClusterSource {
   }
 
   private String summary(List<Problem> problems) {
-    long errors = problems.stream().filter(p -> p.severity() == Problem.Severity.ERROR).count();
+    long errors = problems.stream().filter(p -> p.severity() == Finding.Severity.ERROR).count();
     return errors + (errors == 1 ? " error in " : " errors in ") + file + "; nothing was done.";
   }
 

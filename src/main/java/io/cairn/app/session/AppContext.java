@@ -11,7 +11,6 @@ import io.cairn.host.SshHost;
 import io.cairn.host.SshOptions;
 import io.cairn.host.SudoPasswords;
 import io.cairn.provider.lab.Lab;
-import io.cairn.provider.lab.LabPaths;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -54,7 +53,7 @@ public record AppContext(Engines engines, Transport transport, SudoKeyring keyri
   }
 
   private static Connector overSsh(Place place, Cluster cluster, SudoPasswords passwords) {
-    Lab lab = new Lab(cluster.name(), LabPaths.ofUser(System.getenv()), _ -> {});
+    Lab lab = Lab.ofUser(cluster.name(), _ -> {});
     Function<Node, SshOptions> login =
         switch (place) {
           case SERVERS -> SshOptions::of;

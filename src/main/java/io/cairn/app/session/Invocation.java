@@ -10,7 +10,6 @@ import io.cairn.cluster.ClusterFile;
 import io.cairn.graph.Cluster;
 import io.cairn.host.NodeLock;
 import io.cairn.provider.lab.Lab;
-import io.cairn.provider.lab.LabPaths;
 import io.cairn.run.Journal;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -51,10 +50,7 @@ public record Invocation(
 
   /** The cluster's lab. */
   public Lab lab(Cluster cluster) {
-    return new Lab(
-        cluster.name(),
-        LabPaths.ofUser(System.getenv()),
-        line -> reporter().progress("lab: " + line));
+    return Lab.ofUser(cluster.name(), line -> reporter().progress("lab: " + line));
   }
 
   /** Whether the operator has said yes, in advance or by typing that word. */

@@ -8,6 +8,7 @@ import io.cairn.cli.option.FileOption;
 import io.cairn.cli.terminal.ExitCode;
 import io.cairn.cli.terminal.Terminal;
 import io.cairn.cluster.ParseResult;
+import io.cairn.cluster.yaml.Problem;
 import io.cairn.graph.Cluster;
 import io.cairn.view.FindingJson;
 import io.cairn.view.FindingText;
@@ -59,7 +60,7 @@ public final class CheckCommand implements Callable<Integer> {
     return switch (source.parsed()) {
       case ParseResult.Rejected(var problems) -> {
         if (json) {
-          System.out.print(FindingJson.of(problems.stream().map(CheckFile::finding).toList()));
+          System.out.print(FindingJson.of(problems.stream().map(Problem::finding).toList()));
         }
         throw source.rejected(problems);
       }

@@ -12,7 +12,6 @@ import io.cairn.graph.unit.Size;
 import io.cairn.provider.lab.BmcFault;
 import io.cairn.provider.lab.DiskHealth;
 import io.cairn.provider.lab.Lab;
-import io.cairn.provider.lab.LabPaths;
 import io.cairn.provider.lab.LabStatus;
 import io.cairn.provider.lab.Power;
 import io.cairn.provider.lab.ethernet.LinkState;
@@ -44,10 +43,7 @@ import picocli.CommandLine.Parameters;
     synopsisSubcommandLabel = "COMMAND")
 public final class LabCommand {
   private static Lab lab(Cluster cluster) {
-    return new Lab(
-        cluster.name(),
-        LabPaths.ofUser(System.getenv()),
-        line -> System.err.println("lab: " + line));
+    return Lab.ofUser(cluster.name(), line -> System.err.println("lab: " + line));
   }
 
   @Command(

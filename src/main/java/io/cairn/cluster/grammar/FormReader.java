@@ -1,11 +1,11 @@
 package io.cairn.cluster.grammar;
 
-import io.cairn.cluster.yaml.ProblemCode;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.SourceSpan;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.cluster.yaml.Value.Field;
 import io.cairn.cluster.yaml.YamlDocument;
+import io.cairn.diagnostic.ProblemCode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

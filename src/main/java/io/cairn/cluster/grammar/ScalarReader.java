@@ -1,11 +1,11 @@
 package io.cairn.cluster.grammar;
 
 import io.cairn.cluster.grammar.FormReader.Place;
-import io.cairn.cluster.yaml.ProblemCode;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.SourceSpan;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.cluster.yaml.Value.Word;
+import io.cairn.diagnostic.ProblemCode;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,9 +1,10 @@
 package io.cairn.cluster.reference;
 
+import static io.cairn.shell.Jackson.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.cluster.grammar.Form;
 import io.cairn.cluster.grammar.Grammar;
 import io.cairn.cluster.grammar.Key;
@@ -33,7 +34,7 @@ public final class SchemaWriter {
     DefaultPrettyPrinter printer =
         new DefaultPrettyPrinter().withObjectIndenter(indenter).withArrayIndenter(indenter);
     try {
-      return new ObjectMapper().writer(printer).writeValueAsString(schema()) + "\n";
+      return JSON.writer(printer).writeValueAsString(schema()) + "\n";
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("This is a bug in Cairn: the schema is not JSON", e);
     }

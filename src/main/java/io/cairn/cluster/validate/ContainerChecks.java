@@ -3,9 +3,9 @@ package io.cairn.cluster.validate;
 import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.DraftStack;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
-import io.cairn.cluster.yaml.ProblemCode;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
+import io.cairn.diagnostic.ProblemCode;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,9 +3,9 @@ package io.cairn.cluster.validate;
 import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.DraftStack;
 import io.cairn.cluster.grammar.GlusterGrammar;
-import io.cairn.cluster.yaml.ProblemCode;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
+import io.cairn.diagnostic.ProblemCode;
 import java.util.List;
 
 /** The checks that a GlusterFS volume's nodes divide into replica sets. */

@@ -1,8 +1,8 @@
 package io.cairn.cluster.validate;
 
-import io.cairn.cluster.yaml.ProblemCode;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
+import io.cairn.diagnostic.ProblemCode;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
 import java.math.BigInteger;

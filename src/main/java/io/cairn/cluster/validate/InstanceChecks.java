@@ -1,8 +1,8 @@
 package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.Draft;
-import io.cairn.cluster.yaml.ProblemCode;
 import io.cairn.cluster.yaml.Problems;
+import io.cairn.diagnostic.ProblemCode;
 
 /** The check that a node with instance settings has a provider. */
 final class InstanceChecks {

@@ -1,10 +1,10 @@
 package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.Draft;
-import io.cairn.cluster.yaml.ProblemCode;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.SourceSpan;
 import io.cairn.cluster.yaml.Value;
+import io.cairn.diagnostic.ProblemCode;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
 import java.util.HashMap;

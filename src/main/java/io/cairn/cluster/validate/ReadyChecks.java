@@ -3,9 +3,9 @@ package io.cairn.cluster.validate;
 import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.grammar.ReadyGrammar;
-import io.cairn.cluster.yaml.ProblemCode;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
+import io.cairn.diagnostic.ProblemCode;
 import io.cairn.graph.net.Endpoint;
 
 /**

@@ -2,9 +2,9 @@ package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
-import io.cairn.cluster.yaml.ProblemCode;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
+import io.cairn.diagnostic.ProblemCode;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -4,9 +4,9 @@ import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.DrbdGrammar;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.grammar.StackedResourceSyntax;
-import io.cairn.cluster.yaml.ProblemCode;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
+import io.cairn.diagnostic.ProblemCode;
 
 /** The checks of dual-primary resources: they need a cluster file system and fencing. */
 final class SharedChecks {

@@ -2,9 +2,9 @@ package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
-import io.cairn.cluster.yaml.ProblemCode;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
+import io.cairn.diagnostic.ProblemCode;
 
 /**
  * The checks of a VM's disk size: a block device has its own, and an empty image file needs one.

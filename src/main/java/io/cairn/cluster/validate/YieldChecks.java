@@ -4,9 +4,9 @@ import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.DraftStack;
 import io.cairn.cluster.grammar.DrbdGrammar;
 import io.cairn.cluster.grammar.LayerGrammar;
-import io.cairn.cluster.yaml.ProblemCode;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
+import io.cairn.diagnostic.ProblemCode;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,5 +1,6 @@
 package io.cairn.cluster.yaml;
 
+import io.cairn.diagnostic.ProblemCode;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;

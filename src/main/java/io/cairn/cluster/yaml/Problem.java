@@ -1,5 +1,10 @@
 package io.cairn.cluster.yaml;
 
+import io.cairn.diagnostic.Finding;
+import io.cairn.diagnostic.Finding.Severity;
+import io.cairn.diagnostic.Location;
+import io.cairn.diagnostic.ProblemCode;
+
 /**
  * An error or warning about a cluster file, with enough detail to fix it.
  *
@@ -23,15 +28,6 @@ public record Problem(
     String why,
     String correction) {
 
-  /** The severity of a problem. Only an error makes a file unusable. */
-  public enum Severity {
-    ERROR,
-    WARNING,
-    /** Informational only. */
-    NOTE
-  }
-
-  /** The severity. */
   public Severity severity() {
     return code.severity();
   }
@@ -49,6 +45,12 @@ public record Problem(
   /** This problem with a fix. */
   public Problem correct(String correction) {
     return new Problem(code, position, sourceLine, width, seen, wanted, why, correction);
+  }
+
+  /** This problem without its excerpt. */
+  public Finding finding() {
+    Location location = Location.of(position.toString());
+    return new Finding(severity(), code, location, seen, wanted, why, correction);
   }
 
   /** The line with its number, and carets below the place: two lines, no line break at the end. */

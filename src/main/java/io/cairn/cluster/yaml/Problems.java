@@ -1,5 +1,7 @@
 package io.cairn.cluster.yaml;
 
+import io.cairn.diagnostic.Finding;
+import io.cairn.diagnostic.ProblemCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -81,7 +83,7 @@ public final class Problems {
 
   /** Whether any collected problem is an error. */
   public boolean haveErrors() {
-    return found.stream().anyMatch(problem -> problem.severity() == Problem.Severity.ERROR);
+    return found.stream().anyMatch(problem -> problem.severity() == Finding.Severity.ERROR);
   }
 
   /** All collected problems, in source order. */

@@ -1,5 +1,6 @@
 package io.cairn.cluster.yaml;
 
+import io.cairn.diagnostic.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

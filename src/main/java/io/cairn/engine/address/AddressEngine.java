@@ -1,5 +1,6 @@
 package io.cairn.engine.address;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Activatable;
@@ -129,7 +130,7 @@ public final class AddressEngine implements Activatable, Monitored {
                 cluster.isShared(layer)
                     ? tooMany(layer).stream()
                     : Stream.of(
-                        Finding.error("ADDRESS-01", "No other node to balance connections to")
+                        Finding.error(Code.ADDRESS_NO_BALANCE_TARGET)
                             .at(Location.of(layer.name()))
                             .saw(
                                 "'balance' over a service on one node",
@@ -144,7 +145,7 @@ public final class AddressEngine implements Activatable, Monitored {
     return layer.balance().size() <= Balancer.MOST
         ? Optional.empty()
         : Optional.of(
-            Finding.error("ADDRESS-02", "Too many balanced ports for one floating IP")
+            Finding.error(Code.ADDRESS_TOO_MANY_PORTS)
                 .at(Location.of(layer.name()))
                 .saw(layer.balance().size() + " ports", Balancer.MOST + " at most")
                 .because(

@@ -1,8 +1,9 @@
 package io.cairn.engine.backup;
 
+import static io.cairn.shell.Jackson.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.engine.Context;
 import io.cairn.engine.StoredBackup;
 import io.cairn.engine.step.Command;
@@ -33,7 +34,6 @@ import java.util.stream.Stream;
 
 /** The backup and restore operations that a user requests, as opposed to those of the timers. */
 public final class BackupOperations {
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /** Begins the exclude pattern by which a backup names its run; see {@code repository.sh}. */
   private static final String RUN = "/cairn-backup-";

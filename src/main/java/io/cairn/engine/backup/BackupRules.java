@@ -1,5 +1,6 @@
 package io.cairn.engine.backup;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -148,7 +149,7 @@ record BackupRules(Context context, Backup backup) {
   }
 
   private static Finding live(BackupItem item, NodeName node, String why) {
-    return Finding.warning("BACKUP-07", "Last backup made without a snapshot")
+    return Finding.warning(Code.BACKUP_LAST_WAS_LIVE)
         .at(Location.on(node, item.name()))
         .saw(why, "a snapshot to read from")
         .because(
@@ -161,8 +162,8 @@ record BackupRules(Context context, Backup backup) {
   private static Finding unpruned(
       BackupItem item, NodeName node, BackupFacts.Noted since, BackupFacts seen) {
     return (seen.isOlder(since.at(), UNPRUNED)
-            ? Finding.warning("BACKUP-08", "Old backups not deleted")
-            : Finding.note("BACKUP-08", "Old backups not deleted"))
+            ? Finding.warning(Code.BACKUP_NOT_PRUNED)
+            : Finding.note(Code.BACKUP_NOT_PRUNED))
         .at(Location.on(node, item.name()))
         .saw("since " + since.at() + ": " + since.text(), "old backups deleted as 'keep' says")
         .because(
@@ -207,8 +208,8 @@ record BackupRules(Context context, Backup backup) {
 
   private static Finding untried(BackupItem item, NodeName node, String why, boolean isProblem) {
     return (isProblem
-            ? Finding.warning("BACKUP-04", "Restore test failed or not run")
-            : Finding.note("BACKUP-04", "Restore test failed or not run"))
+            ? Finding.warning(Code.BACKUP_RESTORE_TEST)
+            : Finding.note(Code.BACKUP_RESTORE_TEST))
         .at(Location.on(node, item.name()))
         .saw(why, "a successful restore test")
         .because(
@@ -245,7 +246,7 @@ record BackupRules(Context context, Backup backup) {
   }
 
   private static Finding changing(Layer layer) {
-    return Finding.warning("BACKUP-03", "Backup without a snapshot")
+    return Finding.warning(Code.BACKUP_LIVE)
         .at(Location.of(layer.name()))
         .saw(layer.type() + " without an LVM volume below", "a volume (lv, thin) below, or btrfs")
         .because(
@@ -255,7 +256,7 @@ record BackupRules(Context context, Backup backup) {
   }
 
   private Finding failed(BackupItem item, NodeName node, String error) {
-    return Finding.warning("BACKUP-01", "Last backup failed")
+    return Finding.warning(Code.BACKUP_FAILED)
         .at(Location.on(node, item.name()))
         .saw(error, "a backup " + backup.schedule().words())
         .because(
@@ -266,7 +267,7 @@ record BackupRules(Context context, Backup backup) {
   }
 
   private static Finding ahead(BackupItem item, NodeName node, Instant at) {
-    return Finding.warning("BACKUP-05", "Backup from the future")
+    return Finding.warning(Code.BACKUP_FROM_FUTURE)
         .at(Location.on(node, item.name()))
         .saw("a backup dated " + at, "no backup later than the node's clock")
         .because(
@@ -282,7 +283,7 @@ record BackupRules(Context context, Backup backup) {
   }
 
   private Finding old(BackupItem item, NodeName node, Optional<Instant> last) {
-    return Finding.warning("BACKUP-02", "Backup overdue")
+    return Finding.warning(Code.BACKUP_OVERDUE)
         .at(Location.on(node, item.name()))
         .saw(
             last.map(at -> "last backup at " + at).orElse("no backup"),

@@ -1,5 +1,6 @@
 package io.cairn.engine.backup;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.step.Command;
@@ -28,7 +29,7 @@ record OrphanedSnapshot(LayerName group, LayerName layer) {
   }
 
   Finding finding(NodeName node) {
-    return Finding.warning("BACKUP-06", "Snapshot left by an interrupted backup")
+    return Finding.warning(Code.BACKUP_LEFTOVER_SNAPSHOT)
         .at(Location.on(node, layer))
         .saw(volume(), "no snapshot while no backup is running")
         .because(

@@ -1,5 +1,6 @@
 package io.cairn.engine.backup;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.BlockProvider;
@@ -86,7 +87,7 @@ record SnapshotSpace(Context context, Backup backup, NodeName node) {
         .filter(free -> free.compareTo(needed) < 0)
         .map(
             free ->
-                Finding.warning("BACKUP-09", "No space for the snapshots of backups")
+                Finding.warning(Code.BACKUP_NO_SNAPSHOT_SPACE)
                     .at(Location.on(node, group.name()))
                     .saw(free + " free", needed + ", a fifth of " + names)
                     .because(

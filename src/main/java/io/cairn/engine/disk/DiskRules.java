@@ -1,5 +1,6 @@
 package io.cairn.engine.disk;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -54,7 +55,7 @@ final class DiskRules {
   }
 
   private static Finding missing(DiskView view) {
-    return Finding.error("DISK-01", "Disk not found")
+    return Finding.error(Code.DISK_NOT_FOUND)
         .at(Location.on(view.node(), view.path()))
         .saw("no such device", "the disk of " + names(view))
         .because(
@@ -77,7 +78,7 @@ final class DiskRules {
       return Optional.empty();
     }
     return Optional.of(
-        Finding.error("DISK-07", "Disk is in use")
+        Finding.error(Code.DISK_IN_USE)
             .at(Location.on(view.node(), view.path()))
             .saw(
                 disk.path() + ": " + String.join(", ", users),
@@ -104,7 +105,7 @@ final class DiskRules {
       return Optional.empty();
     }
     return Optional.of(
-        Finding.error("DISK-02", "Disk is not blank")
+        Finding.error(Code.DISK_NOT_BLANK)
             .at(Location.on(view.node(), view.path()))
             .saw(
                 disk.path() + ": " + String.join(", ", seen),
@@ -127,7 +128,7 @@ final class DiskRules {
   }
 
   private static Finding tooSmall(DiskView view, Device disk) {
-    return Finding.error("DISK-03", "Partitions larger than the disk")
+    return Finding.error(Code.DISK_TOO_SMALL)
         .at(Location.on(view.node(), view.path()))
         .saw(
             names(view)
@@ -153,7 +154,7 @@ final class DiskRules {
       return Optional.empty();
     }
     return Optional.of(
-        Finding.error("DISK-05", "Duplicate partition name on another disk")
+        Finding.error(Code.DISK_DUPLICATE_PARTITION)
             .at(Location.on(view.node(), PartitionName.device(layer)))
             .saw(String.join(", ", others), "the name only on " + view.path())
             .because(
@@ -184,7 +185,7 @@ final class DiskRules {
     Size least = sizes.values().stream().min(Size::compareTo).orElseThrow();
     long mebibytes = (least.bytes() - DiskView.TABLE.bytes()) >> 20;
     return List.of(
-        Finding.error("DISK-06", "Peers of different size")
+        Finding.error(Code.DISK_SIZES_DIFFER)
             .at(Location.of(layer.name()))
             .saw(seen, "the same number of sectors on every node")
             .because(

@@ -1,5 +1,6 @@
 package io.cairn.engine.disk;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -124,7 +125,7 @@ record PartitionGrowth(DiskView view, Context context) {
   }
 
   private Finding larger(Layer.Partition layer, Size has, Size declared) {
-    return Finding.error("DISK-04", "Partition larger than declared")
+    return Finding.error(Code.DISK_PARTITION_LARGER)
         .at(place(layer))
         .saw(has.toString(), declared.toString())
         .because(
@@ -134,7 +135,7 @@ record PartitionGrowth(DiskView view, Context context) {
 
   private Finding noFreeSpace(Layer.Partition layer, Size has, Size wanted) {
     Optional<Size> most = most(layer);
-    return Finding.error("DISK-08", "No free space after the partition")
+    return Finding.error(Code.DISK_NO_SPACE_TO_GROW)
         .at(place(layer))
         .saw(
             next(layer)

@@ -14,8 +14,8 @@
  * io.cairn.engine.disk.PartitionGrowth}).
  *
  * <p>Refused: a disk that holds anything else, is in use or is too small; the same name on two
- * disks; shrinking; growth without adjacent free space or directly below DRBD; disks of different
- * sizes below a replicated layer, unless a size is declared.
+ * disks; shrinking; growth without adjacent free space; disks of different sizes below a replicated
+ * layer, unless a size is declared.
  */
 @NullMarked
 package io.cairn.engine.disk;

@@ -1,6 +1,8 @@
 package io.cairn.engine.drbd;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
+import io.cairn.diagnostic.MessageCode;
 import io.cairn.engine.Activity;
 import io.cairn.engine.Context;
 import io.cairn.engine.DiskState;
@@ -20,8 +22,8 @@ import java.util.stream.Stream;
 /** The status of a resource on each of its nodes. */
 final class DrbdStates {
   /** The connection text for each finding that keeps the replicas disconnected. */
-  private static final Map<String, String> APART =
-      Map.of("DRBD-20", "split brain", "DRBD-44", "unrelated replicas");
+  private static final Map<MessageCode, String> APART =
+      Map.of(Code.DRBD_SPLIT_BRAIN, "split brain", Code.DRBD_UNRELATED_DATA, "unrelated replicas");
 
   private DrbdStates() {}
 
@@ -50,7 +52,7 @@ final class DrbdStates {
                   isMade ? Health.OK : Health.ABSENT,
                   isMade ? Activity.STANDBY : Activity.ABSENT,
                   isMade
-                      ? "its copy is that of " + view.near().orElseThrow().lower()
+                      ? "its replica is that of " + view.near().orElseThrow().lower()
                       : "not configured",
                   Optional.empty(),
                   List.of());
@@ -90,7 +92,7 @@ final class DrbdStates {
     ProcDrbd.Minor minor = on.minor().get();
     Optional<String> apart =
         findings.stream()
-            .flatMap(finding -> Optional.ofNullable(APART.get(finding.code())).stream())
+            .flatMap(finding -> Optional.ofNullable(APART.get(finding.kind())).stream())
             .findFirst();
     LayerState state =
         new LayerState(
@@ -102,9 +104,7 @@ final class DrbdStates {
             Optional.empty(),
             findings,
             Optional.empty(),
-            Optional.of(
-                new LayerState.Replica(
-                    minor.disk().local(), minor.disk().peer(), minor.isConnected())));
+            Optional.of(new LayerState.Replica(minor.disk().local())));
     return minor.progress().map(p -> state.with(p.as(what(view, on.node(), minor)))).orElse(state);
   }
 

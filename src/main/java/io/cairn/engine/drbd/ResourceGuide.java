@@ -27,10 +27,7 @@ record ResourceGuide(Layer.Drbd layer, Cluster cluster) implements LayerGuide {
     List<String> sentences = new ArrayList<>();
     sentences.add(
         "If a backing disk fails, DRBD detaches it and uses a peer's replica over the network. The layers above are not interrupted.");
-    sentences.add(
-        "If the nodes are disconnected, the primary continues alone (with `failover: automatic`, once its peer is"
-            + " fenced), and the peer is resynced when they reconnect. If both were written to, that is a split brain:"
-            + " `cairn resolve` shows both sides and asks which one to keep.");
+    sentences.add(disconnected());
     for (int i = 0; i < nodes.size(); i++) {
       for (NodeName to : nodes.subList(i + 1, nodes.size())) {
         sentences.add(
@@ -38,6 +35,15 @@ record ResourceGuide(Layer.Drbd layer, Cluster cluster) implements LayerGuide {
       }
     }
     return sentences;
+  }
+
+  private String disconnected() {
+    return layer.isShared()
+        ? "Both nodes are primary. If they are disconnected, I/O is suspended until one node has been fenced."
+            + " The other one continues, and the fenced node is resynced when it returns."
+        : "If the nodes are disconnected, the primary continues alone (with `failover: automatic`, once its peer is"
+            + " fenced), and the peer is resynced when they reconnect. If both were written to, that is a split brain:"
+            + " `cairn resolve` shows both sides and asks which one to keep.";
   }
 
   private static String acknowledged(Protocol protocol, NodeName one, NodeName other) {

@@ -17,8 +17,8 @@
  *
  * <p>Limits: two nodes, one volume, internal metadata, one replication link. Refused: disks that
  * hold data, peers of different size, disks in use, metadata of unknown origin; automatic repair of
- * a split brain; promotion without the peer, except after an explicit failover. No command here
- * forces anything but the first promotion of a resource that is provably new.
+ * a split brain; promotion without the peer, except after an explicit failover. A promotion is
+ * forced only for a resource that is provably new, or with the operator's explicit consent.
  */
 @NullMarked
 package io.cairn.engine.drbd;

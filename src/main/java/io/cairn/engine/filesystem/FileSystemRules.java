@@ -1,5 +1,6 @@
 package io.cairn.engine.filesystem;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -86,7 +87,7 @@ final class FileSystemRules {
       return Optional.empty();
     }
     return Optional.of(
-        Finding.error("FS-06", "File system mounted on two nodes")
+        Finding.error(Code.FS_MOUNTED_TWICE)
             .at(Location.of(layer.name()))
             .saw(layer.mount() + " is mounted on " + nodes, "on one node")
             .because(
@@ -116,7 +117,7 @@ final class FileSystemRules {
       return Optional.empty();
     }
     return Optional.of(
-        Finding.warning("FS-13", "Replicas on disks with different sector sizes")
+        Finding.warning(Code.FS_SECTOR_SIZES_DIFFER)
             .at(Location.of(layer.name()))
             .saw(
                 sectors.entrySet().stream()
@@ -139,7 +140,7 @@ final class FileSystemRules {
   }
 
   private static Finding missing(Layer.FileSystem layer, NodeName node, DevicePath device) {
-    return Finding.error("FS-01", "Disk not found")
+    return Finding.error(Code.FS_DISK_NOT_FOUND)
         .at(Location.on(node, device))
         .saw("no such device", "the disk below " + layer.name())
         .because(
@@ -169,7 +170,7 @@ final class FileSystemRules {
       return Optional.empty();
     }
     return Optional.of(
-        Finding.error("FS-02", "Device is not blank")
+        Finding.error(Code.FS_NOT_BLANK)
             .at(Location.on(node, device))
             .saw(
                 seen,
@@ -249,7 +250,7 @@ final class FileSystemRules {
       return Optional.empty();
     }
     return Optional.of(
-        Finding.error("FS-03", "Device in use")
+        Finding.error(Code.FS_DEVICE_IN_USE)
             .at(Location.on(node, found.path()))
             .saw(String.join(", ", users), "used by " + layer.name() + " alone")
             .because(
@@ -263,7 +264,7 @@ final class FileSystemRules {
 
   private static Finding wrongSource(
       Layer.FileSystem layer, NodeName node, DevicePath device, Mounts.Mount mount) {
-    return Finding.error("FS-04", "Mounted from the wrong device")
+    return Finding.error(Code.FS_WRONG_DEVICE)
         .at(Location.on(node, layer.mount()))
         .saw(mount.source() + " (" + mount.type() + ")", device.text())
         .because(
@@ -284,7 +285,7 @@ final class FileSystemRules {
       return Optional.empty();
     }
     return Optional.of(
-        Finding.error("FS-05", "Mount point is not an empty directory")
+        Finding.error(Code.FS_MOUNT_POINT_NOT_EMPTY)
             .at(Location.on(node, layer.mount()))
             .saw(seen, "an empty directory while nothing is mounted there")
             .because(

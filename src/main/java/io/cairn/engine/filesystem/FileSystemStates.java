@@ -1,5 +1,6 @@
 package io.cairn.engine.filesystem;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Activity;
@@ -111,7 +112,7 @@ final class FileSystemStates {
   }
 
   private Finding readOnly(NodeName node) {
-    return Finding.error("FS-07", "File system went read-only")
+    return Finding.error(Code.FS_READ_ONLY)
         .at(Location.on(node, layer.mount()))
         .saw("mounted read-only", "read-write")
         .because(
@@ -122,7 +123,7 @@ final class FileSystemStates {
   }
 
   private Finding crowded(NodeName node, FileSystemFacts.Inodes inodes) {
-    return Finding.warning("FS-12", "File system is running out of inodes")
+    return Finding.warning(Code.FS_FEW_INODES)
         .at(Location.on(node, layer.mount()))
         .saw(
             "%d %% of its inodes are used, %d are free"
@@ -140,7 +141,7 @@ final class FileSystemStates {
   }
 
   private Finding deviceErrors(NodeName node, List<String> errors) {
-    return Finding.warning("FS-08", "Btrfs reports device errors")
+    return Finding.warning(Code.FS_DEVICE_ERRORS)
         .at(Location.on(node, layer.mount()))
         .saw(String.join(", ", errors), "no errors")
         .because(

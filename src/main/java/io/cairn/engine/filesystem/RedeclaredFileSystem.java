@@ -1,5 +1,6 @@
 package io.cairn.engine.filesystem;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -75,7 +76,7 @@ record RedeclaredFileSystem(
   private Finding named(
       String former, DevicePath device, DeviceSignature.Holds holds, List<String> at) {
     Finding finding =
-        Finding.error("FS-09", "File system created under another name")
+        Finding.error(Code.FS_OTHER_NAME)
             .at(Location.on(node, device))
             .saw(holds.inWords(), layer.format().word() + " labelled " + Label.of(layer));
     return isAnother(former)
@@ -123,7 +124,7 @@ record RedeclaredFileSystem(
   private Finding mountedElsewhere(String former, DevicePath device) {
     String unit = Units.mount(former);
     boolean isMovable = !(context.cluster().mobility(layer) instanceof Mobility.Fixed);
-    return Finding.error("FS-10", "File system mounted elsewhere than declared")
+    return Finding.error(Code.FS_MOUNTED_ELSEWHERE)
         .at(Location.on(node, device))
         .saw("mounted at " + former, "at " + layer.mount())
         .because(

@@ -1,5 +1,6 @@
 package io.cairn.engine.filesystem;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.BlockProvider;
@@ -42,7 +43,7 @@ record UndeclaredMounts(NodeName node, Context context, NodeFacts facts) {
   }
 
   private Finding finding(Layer layer, Mounts.Mount mount) {
-    return Finding.warning("FS-11", "Mount not declared in the cluster file")
+    return Finding.warning(Code.FS_UNDECLARED)
         .at(Location.on(node, mount.target()))
         .saw(mount.type() + " on " + layer.name(), "a layer over " + layer.name())
         .because(

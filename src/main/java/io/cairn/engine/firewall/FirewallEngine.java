@@ -1,5 +1,6 @@
 package io.cairn.engine.firewall;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -93,7 +94,7 @@ public final class FirewallEngine implements Engine {
   }
 
   private static Finding staysOpen(int port) {
-    return Finding.note("FW-03", "A port range does not restrict a service's port")
+    return Finding.note(Code.FW_RANGE_DOES_NOT_RESTRICT)
         .at(Location.of("firewall"))
         .saw("a range with 'from' that includes " + port, "a rule for that port alone")
         .because(
@@ -122,7 +123,7 @@ public final class FirewallEngine implements Engine {
     return ports.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            Finding.warning("FW-02", "Forwarded ports bypass the firewall")
+            Finding.warning(Code.FW_FORWARDED_PORTS)
                 .at(Location.of(node))
                 .saw("DNAT rules for " + ports, "only the ports in 'firewall' open")
                 .because(
@@ -135,7 +136,7 @@ public final class FirewallEngine implements Engine {
   }
 
   private static Finding unknown(Node node) {
-    return Finding.error("FW-01", "Node without an address")
+    return Finding.error(Code.FW_NO_ADDRESS)
         .at(Location.of(node.name()))
         .saw(
             "its 'ssh' is a host name: " + node.ssh().host(),

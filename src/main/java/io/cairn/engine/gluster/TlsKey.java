@@ -1,5 +1,6 @@
 package io.cairn.engine.gluster;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -142,7 +143,7 @@ record TlsKey(Context context) {
         .filter(node -> seen(node).isPresent() && sum(node).isEmpty())
         .map(
             node ->
-                Finding.error("GL-06", "A GlusterFS TLS key that Cairn did not create")
+                Finding.error(Code.GL_FOREIGN_KEY)
                     .at(Location.of(node))
                     .saw(READ + ".key", "none, or the one of this cluster")
                     .because(

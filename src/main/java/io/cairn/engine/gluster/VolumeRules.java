@@ -1,5 +1,6 @@
 package io.cairn.engine.gluster;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -18,7 +19,7 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
   static List<Finding> of(Layer.GlusterVolume layer, Cluster cluster) {
     return layer.replica() == 2
         ? List.of(
-            Finding.warning("GL-01", "Two replicas cannot keep quorum")
+            Finding.warning(Code.GL_NO_QUORUM)
                 .at(Location.of(layer.volume()))
                 .saw("replica: 2", "a third replica, or an arbiter")
                 .because(
@@ -56,7 +57,7 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
   }
 
   private Finding ended(NodeName node) {
-    return Finding.warning("GL-03", "A brick does not run")
+    return Finding.warning(Code.GL_BRICK_DOWN)
         .at(Location.of(node).within(layer.volume()))
         .saw("its process has stopped", "a running brick")
         .because(
@@ -66,7 +67,7 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
   }
 
   private Finding lost(NodeName node, Bricks bricks) {
-    return Finding.warning("GL-03", "A brick does not run")
+    return Finding.warning(Code.GL_BRICK_DOWN)
         .at(Location.of(node).within(layer.volume()))
         .saw("its data is missing", "a running brick")
         .because(
@@ -76,7 +77,7 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
   }
 
   private Finding deaf(NodeName node, NodeName other) {
-    return Finding.warning("GL-04", "GlusterFS peers are disconnected")
+    return Finding.warning(Code.GL_PEERS_DISCONNECTED)
         .at(Location.of(node))
         .saw("no connection to " + other, "a connection to each node with a brick")
         .because(
@@ -105,7 +106,7 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
     }
     String mount = layer.volume().text();
     return Optional.of(
-        Finding.error("GL-05", "TLS can only be switched while the volume is stopped")
+        Finding.error(Code.GL_TLS_NEEDS_STOP)
             .at(Location.of(mount))
             .saw(
                 seen.isEncrypted() ? "the volume is encrypted" : "the volume is not encrypted",
@@ -127,7 +128,7 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
       return Optional.empty();
     }
     return Optional.of(
-        Finding.error("GL-02", "The volume's bricks differ from the cluster file")
+        Finding.error(Code.GL_BRICKS_DIFFER)
             .at(Location.of(layer.volume()))
             .saw(
                 hasArbiter
@@ -169,7 +170,7 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
   }
 
   private Finding other(VolumeFacts seen, String why, String fix) {
-    return Finding.error("GL-02", "The volume's bricks differ from the cluster file")
+    return Finding.error(Code.GL_BRICKS_DIFFER)
         .at(Location.of(layer.volume()))
         .saw(
             String.join(" ", seen.bricks()),

@@ -1,5 +1,6 @@
 package io.cairn.engine.lxc;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -83,7 +84,7 @@ final class LxcRules {
       return Optional.empty();
     }
     return Optional.of(
-        Finding.error("LXC-01", "Container running on two nodes")
+        Finding.error(Code.LXC_RUNS_TWICE)
             .at(Location.of(layer.name()))
             .saw("running on " + nodes, "on one node")
             .because(
@@ -102,7 +103,7 @@ final class LxcRules {
   }
 
   private static Finding writable(NodeName node, String path) {
-    return Finding.warning("LXC-09", "Users of the node can replace containers")
+    return Finding.warning(Code.LXC_WRITABLE_DIRECTORY)
         .at(Location.on(node, path))
         .saw("writable by users other than root", "a directory that only root can write to")
         .because(
@@ -114,7 +115,7 @@ final class LxcRules {
   }
 
   private static Finding lost(Layer.Lxc layer, NodeName node, ContainerPaths place) {
-    return Finding.error("LXC-02", "Container root file system missing")
+    return Finding.error(Code.LXC_ROOTFS_MISSING)
         .at(Location.on(node, place.rootfs()))
         .saw("no root file system next to " + place.config(), "the container's files")
         .because(
@@ -134,7 +135,7 @@ final class LxcRules {
         .filter(reply -> !reply.ok())
         .map(
             _ ->
-                Finding.error("LXC-03", "Container image not found")
+                Finding.error(Code.LXC_IMAGE_NOT_FOUND)
                     .at(Location.on(node, layer.image()))
                     .saw("no such file", "a tarball of a root file system")
                     .because(
@@ -143,7 +144,7 @@ final class LxcRules {
   }
 
   private static Finding otherContainer(Layer.Lxc layer, NodeName node, ContainerPaths place) {
-    return Finding.error("LXC-04", "Container name already in use")
+    return Finding.error(Code.LXC_NAME_TAKEN)
         .at(Location.on(node, place.link()))
         .saw("a container that Cairn did not create", "a link to " + place.home())
         .because(
@@ -164,7 +165,7 @@ final class LxcRules {
       return Optional.empty();
     }
     return Optional.of(
-        Finding.error("LXC-05", "Privilege of an existing container changed")
+        Finding.error(Code.LXC_PRIVILEGE_CHANGED)
             .at(Location.on(node, place.home()))
             .saw(
                 mapped ? "an unprivileged container" : "a privileged container",
@@ -175,7 +176,7 @@ final class LxcRules {
   }
 
   private static Finding otherImage(Layer.Lxc layer, NodeName node, String image) {
-    return Finding.warning("LXC-08", "Image of an existing container changed")
+    return Finding.warning(Code.LXC_IMAGE_CHANGED)
         .at(Location.on(node, layer.name()))
         .saw("created from " + image, layer.image())
         .because(
@@ -188,7 +189,7 @@ final class LxcRules {
   }
 
   private static Finding takenIds(NodeName node, IdRange ids, String owner) {
-    return Finding.error("LXC-06", "Container UID range belongs to another user")
+    return Finding.error(Code.LXC_UID_RANGE_TAKEN)
         .at(Location.on(node, "/etc/subuid"))
         .saw(
             owner + " has the subordinate IDs from " + ids.start() + " upward",

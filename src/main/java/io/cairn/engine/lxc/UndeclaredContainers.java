@@ -1,5 +1,6 @@
 package io.cairn.engine.lxc;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
 import io.cairn.engine.UndeclaredLayer;
@@ -41,7 +42,7 @@ record UndeclaredContainers(NodeName node, Context context, NodeFacts facts) {
         .map(
             entry ->
                 UndeclaredLayer.finding(
-                    "LXC-07",
+                    Code.LXC_UNDECLARED,
                     node + ": " + entry.getKey(),
                     String.join(", ", entry.getValue()),
                     UndeclaredLayer.putBack(entry.getKey().text())))

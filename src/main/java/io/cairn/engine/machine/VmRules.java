@@ -1,5 +1,6 @@
 package io.cairn.engine.machine;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -64,7 +65,7 @@ final class VmRules {
   }
 
   private static Finding writable(NodeName node, String path) {
-    return Finding.warning("KVM-07", "Users of the node can replace disks of virtual machines")
+    return Finding.warning(Code.KVM_WRITABLE_DIRECTORY)
         .at(Location.on(node, path))
         .saw("others than root can write to it", "a directory that only root can write to")
         .because(
@@ -83,7 +84,7 @@ final class VmRules {
       return Optional.empty();
     }
     return Optional.of(
-        Finding.error("KVM-01", "Virtual machine runs on two nodes")
+        Finding.error(Code.KVM_RUNS_TWICE)
             .at(Location.of(layer.name()))
             .saw("running on " + nodes, "on one node")
             .because(
@@ -94,7 +95,7 @@ final class VmRules {
 
   private static Finding otherContent(
       Layer.Machine layer, NodeName node, String device, String what) {
-    return Finding.error("KVM-02", "Disk of a virtual machine contains other data")
+    return Finding.error(Code.KVM_DISK_NOT_BLANK)
         .at(Location.on(node, device))
         .saw(what, "a blank device, or a disk with partitions")
         .because(
@@ -116,7 +117,7 @@ final class VmRules {
         .filter(reply -> !reply.ok())
         .map(
             _ ->
-                Finding.error("KVM-03", "Image of a virtual machine not found")
+                Finding.error(Code.KVM_IMAGE_NOT_FOUND)
                     .at(Location.on(node, layer.image()))
                     .saw("no such file", "a disk image")
                     .because(
@@ -125,7 +126,7 @@ final class VmRules {
   }
 
   private static Finding withoutXen(Layer.Machine layer, NodeName node) {
-    return Finding.warning("KVM-05", "Node was booted without Xen")
+    return Finding.warning(Code.KVM_BOOTED_WITHOUT_XEN)
         .at(Location.of(node))
         .saw("Linux without a hypervisor", "Linux as Xen's dom0")
         .because(
@@ -136,7 +137,7 @@ final class VmRules {
   }
 
   private static Finding withoutHvm(Layer.Machine layer, NodeName node) {
-    return Finding.error("KVM-06", "Xen cannot boot this image without hardware virtualization")
+    return Finding.error(Code.KVM_IMAGE_NEEDS_HVM)
         .at(Location.on(node, layer.name()))
         .saw("a processor without VT-x or AMD-V", "one with either, for " + layer.image())
         .because(
@@ -148,7 +149,7 @@ final class VmRules {
   }
 
   private static Finding otherMachine(Layer.Machine layer, NodeName node, Context context) {
-    return Finding.error("KVM-04", "Another virtual machine has the same name")
+    return Finding.error(Code.KVM_NAME_TAKEN)
         .at(Location.on(node, layer.name()))
         .saw("a VM that Cairn did not define", "no VM of that name, or one managed by Cairn")
         .because(

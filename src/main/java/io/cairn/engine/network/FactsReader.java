@@ -1,9 +1,10 @@
 package io.cairn.engine.network;
 
+import static io.cairn.shell.Jackson.JSON;
+
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Seen;
 import io.cairn.graph.net.IpAddress;
@@ -18,7 +19,6 @@ import java.util.TreeMap;
 
 /** The parser for the replies of {@link NetworkProbes}. */
 final class FactsReader {
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private FactsReader() {}
 

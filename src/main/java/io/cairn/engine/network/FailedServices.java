@@ -1,5 +1,6 @@
 package io.cairn.engine.network;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Health;
@@ -96,7 +97,7 @@ final class FailedServices {
   }
 
   private static Finding finding(NodeName node, String service, String result) {
-    return Finding.warning("NET-10", "Network service failed")
+    return Finding.warning(Code.NET_SERVICE_FAILED)
         .at(Location.on(node, service))
         .saw(shown(result), "every interface brought up at boot")
         .because(

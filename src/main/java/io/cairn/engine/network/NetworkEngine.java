@@ -1,5 +1,6 @@
 package io.cairn.engine.network;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -78,7 +79,7 @@ public final class NetworkEngine implements Engine {
   private static List<Finding> unreadable(NodeName node, NodeFacts facts) {
     return FactsReader.read(facts) instanceof Seen.Unknown<NetworkFacts>(String why)
         ? List.of(
-            Finding.error("NET-09", "Network state could not be read")
+            Finding.error(Code.NET_UNREADABLE)
                 .at(Location.of(node))
                 .saw(why, "output from 'ip -json -details address show'")
                 .because(

@@ -1,5 +1,6 @@
 package io.cairn.engine.network;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.graph.NodeName;
@@ -32,8 +33,8 @@ final class NetworkRefusals {
                 + addresses.stream().map(Subnet::toString).collect(Collectors.joining(", ")));
   }
 
-  private Finding error(String code, String title) {
-    return Finding.error(code, title).at(Location.on(node, wanted.network()));
+  private Finding error(Code code) {
+    return Finding.error(code).at(Location.on(node, wanted.network()));
   }
 
   Finding missing(NetworkFacts facts) {
@@ -42,7 +43,7 @@ final class NetworkRefusals {
             .map(Link::name)
             .filter(name -> !name.equals("lo"))
             .collect(Collectors.joining(", "));
-    return error("NET-01", "Interface missing")
+    return error(Code.NET_INTERFACE_MISSING)
         .saw("only " + there, wanted.device().text())
         .because(
             "The network cannot be configured without its interface.",
@@ -51,7 +52,7 @@ final class NetworkRefusals {
   }
 
   Finding conflict(String holder) {
-    return error("NET-02", "Address in use elsewhere")
+    return error(Code.NET_ADDRESS_IN_USE)
         .saw(
             wanted.address().map(own -> own.address() + " is on ").orElse("") + holder,
             wanted.shown() + " on " + node + " only")
@@ -62,7 +63,7 @@ final class NetworkRefusals {
   }
 
   Finding manager(Optional<String> manager) {
-    return error("NET-03", "Network managed by an unsupported tool")
+    return error(Code.NET_UNSUPPORTED_MANAGER)
         .saw(
             manager
                 .map(name -> name + " manages " + wanted.device())
@@ -82,7 +83,7 @@ final class NetworkRefusals {
   }
 
   Finding unreadable(String file) {
-    return error("NET-08", "Configuration that cannot be moved to a bridge")
+    return error(Code.NET_CANNOT_BRIDGE)
         .at(Location.of(node).named(node + ":" + file))
         .saw("a file that Cairn cannot read as YAML", "a valid netplan file")
         .because(
@@ -91,7 +92,7 @@ final class NetworkRefusals {
   }
 
   Finding configured(String seen) {
-    return error("NET-04", "Interface configured differently")
+    return error(Code.NET_CONFIGURED_DIFFERENTLY)
         .saw(seen, wanted.shown())
         .because(
             "Cairn does not know the purpose of the existing configuration.",
@@ -100,7 +101,7 @@ final class NetworkRefusals {
   }
 
   Finding unwritten(Link device, String files) {
-    return error("NET-05", "Address not in any configuration file")
+    return error(Code.NET_ADDRESS_NOT_PERSISTENT)
         .saw(
             device.name()
                 + " has "
@@ -116,7 +117,7 @@ final class NetworkRefusals {
   }
 
   Finding pending() {
-    return error("NET-06", "Unconfirmed network change")
+    return error(Code.NET_UNCONFIRMED_CHANGE)
         .saw(
             "an earlier change is pending, and will be rolled back automatically",
             "no pending change")
@@ -130,7 +131,7 @@ final class NetworkRefusals {
   }
 
   Finding otherRoute(NetworkFacts.Route route) {
-    return Finding.warning("NET-07", "Default route uses another interface")
+    return Finding.warning(Code.NET_OTHER_DEFAULT_ROUTE)
         .at(Location.on(node, wanted.network()))
         .saw(
             "via " + route.gateway() + " on " + route.device(),
@@ -141,7 +142,7 @@ final class NetworkRefusals {
   }
 
   Finding cutOff(String rule) {
-    return Finding.warning("NET-11", "Firewall blocks container traffic")
+    return Finding.warning(Code.NET_BRIDGE_FILTERED)
         .at(Location.on(node, wanted.network()))
         .saw(
             "frames on " + wanted.carrier() + " go through the firewall, which drops them",
@@ -155,7 +156,7 @@ final class NetworkRefusals {
   }
 
   Finding takeover(String file, String why) {
-    return error("NET-08", "Configuration that cannot be moved to a bridge")
+    return error(Code.NET_CANNOT_BRIDGE)
         .at(Location.of(node).named(node + ":" + file))
         .saw(
             why,
@@ -171,7 +172,7 @@ final class NetworkRefusals {
   }
 
   Finding notUnderstood(String line) {
-    return error("NET-08", "Configuration that cannot be moved to a bridge")
+    return error(Code.NET_CANNOT_BRIDGE)
         .saw("'" + line + "'", "stanzas that name one interface each")
         .because(
             "Such a line can match any interface, including this one.",
@@ -179,7 +180,7 @@ final class NetworkRefusals {
   }
 
   Finding port(Link device) {
-    return error("NET-04", "Interface configured differently")
+    return error(Code.NET_CONFIGURED_DIFFERENTLY)
         .saw(
             device.name() + " is a port of " + device.master().orElse("another interface"),
             wanted.shown())

@@ -1,5 +1,6 @@
 package io.cairn.engine.node;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -55,7 +56,7 @@ final class AccessRules {
   }
 
   private static Finding silent(Cluster cluster, NodeName node, String why) {
-    return Finding.error("NODE-01", "Node unreachable")
+    return Finding.error(Code.NODE_UNREACHABLE)
         .at(Location.of(node))
         .saw(why, "passwordless SSH login as " + cluster.node(node).ssh())
         .because(
@@ -81,7 +82,7 @@ final class AccessRules {
                 + fingerprint(why).map(text -> " (now " + text + ")").orElse("")
             : "its host key is not known on this computer";
     String removal = removal(why).orElse("ssh-keygen -R " + ssh.host());
-    return Finding.error("NODE-14", changed ? "Host key changed" : "Unknown host key")
+    return Finding.error(changed ? Code.NODE_HOST_KEY_CHANGED : Code.NODE_HOST_KEY_UNKNOWN)
         .at(Location.of(node))
         .saw(seen, "the key recorded in known_hosts")
         .because(
@@ -113,7 +114,7 @@ final class AccessRules {
   }
 
   private static Finding busy(NodeName node, String why) {
-    return Finding.error("NODE-15", "Node locked by another Cairn process")
+    return Finding.error(Code.NODE_LOCKED)
         .at(Location.of(node))
         .saw(why, "one Cairn process per node")
         .because(
@@ -131,7 +132,7 @@ final class AccessRules {
     }
     String seen = system.osRelease().getOrDefault("PRETTY_NAME", system.system().strip());
     return Optional.of(
-        Finding.error("NODE-03", "Unsupported system")
+        Finding.error(Code.NODE_UNSUPPORTED)
             .at(Location.of(node))
             .saw(seen, "one of " + Distribution.names())
             .because(
@@ -153,7 +154,7 @@ final class AccessRules {
     return untried.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            Finding.note("NODE-18", "Untested system")
+            Finding.note(Code.NODE_UNTESTED)
                 .at(Location.of(String.join(", ", untried.keySet())))
                 .saw(String.join(", ", new TreeSet<>(untried.values())), "")
                 .because(
@@ -162,7 +163,7 @@ final class AccessRules {
   }
 
   private static Finding proxmox(NodeName node, String version) {
-    return Finding.error("NODE-03", "Unsupported system")
+    return Finding.error(Code.NODE_UNSUPPORTED)
         .at(Location.of(node))
         .saw("Proxmox VE " + version, "one of " + Distribution.names())
         .because(
@@ -175,7 +176,7 @@ final class AccessRules {
     return system.hostName().equals(node.text())
         ? Optional.empty()
         : Optional.of(
-            Finding.error("NODE-04", "Host name mismatch")
+            Finding.error(Code.NODE_OTHER_HOST_NAME)
                 .at(Location.of(node))
                 .saw("uname -n prints " + system.hostName(), node.text())
                 .because(

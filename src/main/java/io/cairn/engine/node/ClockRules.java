@@ -1,5 +1,6 @@
 package io.cairn.engine.node;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -52,7 +53,7 @@ final class ClockRules {
             .formatted(behind, off(ahead(clocks, behind)), ahead, off(ahead(clocks, ahead)));
     boolean isAdjusted =
         clocks.all().keySet().stream().anyMatch(node -> clocks.adjustment(node).isPresent());
-    return Finding.warning("NODE-05", "Clock skew between nodes")
+    return Finding.warning(Code.NODE_CLOCK_SKEW)
         .at(Location.of(behind + ", " + ahead))
         .saw(
             "%s is %s s behind %s; %s".formatted(behind, seconds(apart), ahead, here),
@@ -81,7 +82,7 @@ final class ClockRules {
   }
 
   private static Finding turning(NodeName node, Duration jump) {
-    return Finding.warning("NODE-13", "Clock not yet synchronized")
+    return Finding.warning(Code.NODE_CLOCK_UNSYNCHRONIZED)
         .at(Location.of(node))
         .saw(
             "chrony reports it " + off(jump.negated()),

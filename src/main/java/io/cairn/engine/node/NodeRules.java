@@ -1,5 +1,6 @@
 package io.cairn.engine.node;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.fact.Distribution;
@@ -65,7 +66,7 @@ final class NodeRules {
     }
     String names = String.join(", ", modules.forbidden());
     return Optional.of(
-        Finding.error("NODE-16", "Kernel module disabled")
+        Finding.error(Code.NODE_MODULE_DISABLED)
             .at(Location.of(node))
             .saw("an 'install' line in modprobe.d(5) blocks " + names, names + " allowed")
             .because(
@@ -87,7 +88,7 @@ final class NodeRules {
             + " cannot be loaded into the running kernel "
             + facts.system().kernel();
     Finding finding =
-        Finding.error("NODE-06", "Kernel module missing")
+        Finding.error(Code.NODE_MODULE_MISSING)
             .at(Location.of(node))
             .saw(seen, "a kernel with " + String.join(", ", missing));
     return Optional.of(
@@ -114,7 +115,7 @@ final class NodeRules {
     return without.isEmpty()
         ? List.of()
         : List.of(
-            Finding.error("NODE-08", "Package not installable")
+            Finding.error(Code.NODE_NOT_INSTALLABLE)
                 .at(Location.of(node))
                 .saw(
                     "apt has no installation candidate for " + String.join(", ", without),
@@ -169,7 +170,7 @@ final class NodeRules {
   }
 
   private static Finding readOnly(NodeName node, String path) {
-    return Finding.error("NODE-10", "System file system is read-only")
+    return Finding.error(Code.NODE_READ_ONLY)
         .at(Location.of(node).named(node + ":" + path))
         .saw("mounted read-only", "mounted read-write")
         .because(
@@ -178,7 +179,7 @@ final class NodeRules {
   }
 
   private static Finding full(NodeName node, String path, Mount mount, Size wanted) {
-    return Finding.error("NODE-09", "File system full")
+    return Finding.error(Code.NODE_FILE_SYSTEM_FULL)
         .at(Location.of(node).named(node + ":" + path))
         .saw(free(mount) + " free of " + new Size(mount.totalBytes()), "at least " + wanted)
         .because(
@@ -206,7 +207,7 @@ final class NodeRules {
   }
 
   private static Finding elsewhere(NodeName node, NodeName name, String seen, String wanted) {
-    return Finding.error("NODE-11", "Node name resolves to another address")
+    return Finding.error(Code.NODE_RESOLVES_ELSEWHERE)
         .at(Location.of(node).named(node + ":" + NodeProbes.HOSTS))
         .saw(name + " resolves to " + seen, name + " resolves to " + wanted)
         .because(
@@ -220,7 +221,7 @@ final class NodeRules {
   }
 
   private static Finding rewritten(NodeName node) {
-    return Finding.warning("NODE-12", "Another program writes /etc/hosts")
+    return Finding.warning(Code.NODE_HOSTS_OVERWRITTEN)
         .at(Location.of(node).named(node + ":" + NodeProbes.HOSTS))
         .saw("cloud-init rewrites it at every boot", "manage_etc_hosts: false")
         .because(

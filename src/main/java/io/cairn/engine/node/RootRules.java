@@ -1,5 +1,6 @@
 package io.cairn.engine.node;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.graph.NodeName;
@@ -22,7 +23,7 @@ final class RootRules {
 
   /** The login has no rights there, in the words of sudo(8). */
   static Finding refused(NodeName node, String why) {
-    return Finding.error("NODE-02", "No root privileges")
+    return Finding.error(Code.NODE_NOT_ROOT)
         .at(Location.of(node))
         .saw(why, "root, or a user who may use sudo")
         .because(NEEDED, remedy(node, user(why), why));
@@ -56,7 +57,7 @@ final class RootRules {
   /** The sudo prompt was not answered: one finding for all nodes, since one answer is enough. */
   static Finding unanswered(Collection<NodeName> nodes, String why) {
     String user = user(why);
-    return Finding.error("NODE-17", "sudo asks for a password")
+    return Finding.error(Code.NODE_SUDO_PASSWORD)
         .at(Location.of(nodes.stream().map(NodeName::text).collect(Collectors.joining(", "))))
         .saw(why, "the password, typed at a terminal, or passwordless sudo")
         .because(

@@ -1,5 +1,6 @@
 package io.cairn.engine.node;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -67,7 +68,7 @@ final class VersionRules {
   }
 
   private static Finding generation(Map<NodeName, String> modules) {
-    return Finding.error("NODE-07", "Different DRBD modules")
+    return Finding.error(Code.NODE_DRBD_MODULES_DIFFER)
         .at(Location.of(names(modules)))
         .saw(list(modules), "DRBD 8.4 on all nodes, or DRBD 9 on all nodes")
         .because(
@@ -77,7 +78,7 @@ final class VersionRules {
 
   // only a warning: versions differ during a rolling upgrade, and that must not block a move
   private static Finding tools(Map<NodeName, String> tools) {
-    return Finding.warning("NODE-07", "Different drbd-utils")
+    return Finding.warning(Code.NODE_DRBD_UTILS_DIFFER)
         .at(Location.of(names(tools)))
         .saw(list(tools), "the same version on all nodes")
         .because(

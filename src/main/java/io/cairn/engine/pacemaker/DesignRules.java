@@ -1,5 +1,6 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.graph.DrbdOptions;
@@ -28,7 +29,7 @@ record DesignRules(Members members) {
     return protocol == DrbdOptions.Protocol.C
         ? Optional.empty()
         : Optional.of(
-            Finding.warning("HA-14", "Automatic failover can lose acknowledged writes")
+            Finding.warning(Code.HA_ASYNCHRONOUS)
                 .at(Location.of(resource.name()))
                 .saw("protocol " + protocol, "protocol C")
                 .because(
@@ -37,7 +38,7 @@ record DesignRules(Members members) {
   }
 
   private Finding oneLink() {
-    return Finding.note("HA-15", "Corosync has only one link")
+    return Finding.note(Code.HA_ONE_LINK)
         .at(Location.of(members.cluster().name().text()))
         .saw("one address for each node", "")
         .because(

@@ -141,7 +141,7 @@ public record FenceDevice(NodeName node, int level, Fence fence) {
     said=$(timeout 90 %2$s --action=status 2>&1) || {
       case $said in
         *'Status: OFF'*) echo "%3$s says that it has no power: is it that of another server?" ;;
-        *) echo "%3$s does not answer as it should (for another password: cairn board %1$s): $said" ;;
+        *) echo "%3$s gives an unexpected answer (to change the password: cairn bmc %1$s): $said" ;;
       esac
       exit 1
     }\

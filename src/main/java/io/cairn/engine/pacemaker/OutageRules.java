@@ -1,5 +1,6 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -51,7 +52,7 @@ record OutageRules(Context context, Members members, NodeName node, PacemakerFac
   }
 
   private static Finding stale(Layer.Drbd resource, NodeName survivor, NodeName lost) {
-    return Finding.warning("HA-10", "A resource runs on no node")
+    return Finding.warning(Code.HA_RUNS_NOWHERE)
         .at(Location.of(resource.name()))
         .saw("the replica on " + survivor + " is stale", "a primary")
         .because(
@@ -61,7 +62,7 @@ record OutageRules(Context context, Members members, NodeName node, PacemakerFac
   }
 
   private Finding waiting(Layer.Drbd resource, NodeName survivor, NodeName lost) {
-    return Finding.warning("HA-10", "A resource runs on no node")
+    return Finding.warning(Code.HA_RUNS_NOWHERE)
         .at(Location.of(resource.name()))
         .saw(cause(resource, survivor, lost), "a primary")
         .because(
@@ -79,7 +80,7 @@ record OutageRules(Context context, Members members, NodeName node, PacemakerFac
       return Optional.empty();
     }
     return Optional.of(
-        Finding.warning("HA-10", "A resource runs on no node")
+        Finding.warning(Code.HA_RUNS_NOWHERE)
             .at(Location.of(resource.name()))
             .saw("no replica is known to be current", "a primary")
             .because(

@@ -1,5 +1,6 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -15,7 +16,6 @@ import java.util.stream.Collectors;
 
 /** The rules for problems that prevent automatic failover. */
 record PacemakerRules(Context context, Members members) {
-  private static final String STANDBY = "HA-18";
 
   /** The detail of a node with no other trouble. */
   List<Finding> all() {
@@ -34,7 +34,7 @@ record PacemakerRules(Context context, Members members) {
     PacemakerFacts seen = found.get();
     if (!seen.isUp()) {
       return List.of(
-          Finding.warning("HA-01", "Pacemaker does not run")
+          Finding.warning(Code.HA_PACEMAKER_DOWN)
               .at(Location.of(node))
               .saw("corosync or pacemaker is not active", "both")
               .because(
@@ -66,7 +66,7 @@ record PacemakerRules(Context context, Members members) {
     }
     if (members.haveWatchdogs() && seen.ignoresWatchdogs()) {
       findings.add(
-          Finding.warning("HA-19", "Watchdog fencing is not enabled in Pacemaker")
+          Finding.warning(Code.HA_WATCHDOG_DISABLED)
               .at(Location.of(node))
               .saw("no stonith-watchdog-timeout", "watchdog fencing")
               .because(
@@ -79,7 +79,7 @@ record PacemakerRules(Context context, Members members) {
   }
 
   private static Finding held(NodeName node) {
-    return Finding.note("HA-03", "Resources are in maintenance mode")
+    return Finding.note(Code.HA_MAINTENANCE_MODE)
         .at(Location.of(node))
         .saw("Pacemaker neither monitors nor moves them", "managed resources")
         .because(
@@ -89,7 +89,7 @@ record PacemakerRules(Context context, Members members) {
   }
 
   private static Finding leftUnmanaged(NodeName node) {
-    return Finding.warning("HA-20", "Pacemaker does not manage a resource")
+    return Finding.warning(Code.HA_UNMANAGED)
         .at(Location.of(node))
         .saw("maintenance mode that does not end by a lease", "managed resources")
         .because(
@@ -98,7 +98,7 @@ record PacemakerRules(Context context, Members members) {
   }
 
   private static Finding standby(NodeName node) {
-    return Finding.warning(STANDBY, "A node is in standby")
+    return Finding.warning(Code.HA_STANDBY)
         .at(Location.of(node))
         .saw("Pacemaker runs no resources there", "a node that can take over")
         .because(
@@ -111,7 +111,7 @@ record PacemakerRules(Context context, Members members) {
     List<Finding> findings = new ArrayList<>();
     if (seen(other).filter(PacemakerFacts::isUp).isPresent() && !seen.sees(other)) {
       findings.add(
-          Finding.warning("HA-06", "Nodes do not see each other in Corosync")
+          Finding.warning(Code.HA_NO_MEMBERSHIP)
               .at(Location.of(other))
               .saw(
                   node + " does not see this node, though Pacemaker runs on both",
@@ -148,7 +148,7 @@ record PacemakerRules(Context context, Members members) {
     return wanted.stream().limit(there.size()).toList().equals(there)
         ? Optional.empty()
         : Optional.of(
-            Finding.error("HA-08", "Corosync node IDs would change")
+            Finding.error(Code.HA_NODE_IDS_CHANGE)
                 .at(Location.of(node))
                 .saw(
                     String.join(", ", wanted) + " in the file",
@@ -180,7 +180,7 @@ record PacemakerRules(Context context, Members members) {
     boolean isAvoided = seen.attribute(node, Cib.avoid(resource)).equals(Optional.of("yes"));
     if (trouble >= 4 || (trouble >= 2 && isAvoided)) {
       findings.add(
-          Finding.warning("HA-13", "A node has lost its client network")
+          Finding.warning(Code.HA_CLIENT_NETWORK_LOST)
               .at(Location.on(node, resource.name()))
               .saw(
                   trouble >= 4 ? "its NIC has no carrier" : "its ping has no answer",
@@ -195,7 +195,7 @@ record PacemakerRules(Context context, Members members) {
   }
 
   private static Finding mayNotTakeOver(NodeName node, Layer.Drbd resource, String why) {
-    return Finding.warning("HA-07", "A replica may not take over yet")
+    return Finding.warning(Code.HA_FENCED_REPLICA)
         .at(Location.on(node, resource.name()))
         .saw(why, "two replicas that may take over")
         .because(
@@ -205,7 +205,7 @@ record PacemakerRules(Context context, Members members) {
   }
 
   private static Finding startFailed(NodeName node, Layer.Drbd resource, String why) {
-    return Finding.warning("HA-17", "The last start on a node failed")
+    return Finding.warning(Code.HA_START_FAILED)
         .at(Location.on(node, resource.name()))
         .saw(why, "a node that can take over")
         .because(
@@ -221,13 +221,13 @@ record PacemakerRules(Context context, Members members) {
                 + failure.attributes().getOrDefault("exitreason", ""))
             .strip();
     return isGivenUp
-        ? Finding.warning("HA-04", "A resource has reached its migration threshold")
+        ? Finding.warning(Code.HA_MIGRATION_THRESHOLD)
             .at(Location.of(node(failure)))
             .saw(what, "a resource that can run there")
             .because(
                 "Pacemaker does not start it again on " + node(failure) + ".",
                 "When the cause is repaired, on any node:\n  crm_resource --cleanup")
-        : Finding.note("HA-05", "A resource failed, and Pacemaker recovered it")
+        : Finding.note(Code.HA_RECOVERED)
             .at(Location.of(node(failure)))
             .saw(what, "no failures")
             .because(
@@ -250,7 +250,7 @@ record PacemakerRules(Context context, Members members) {
       return Optional.empty();
     }
     return Optional.of(
-        Finding.warning("HA-02", "A node cannot be fenced through its fence device")
+        Finding.warning(Code.HA_CANNOT_FENCE)
             .at(Location.of(of))
             .saw(
                 device.words() + (isAsked ? " has not answered yet" : " does not answer"),
@@ -272,15 +272,15 @@ record PacemakerRules(Context context, Members members) {
   }
 
   static boolean isOnlyStandby(List<Finding> findings) {
-    return trouble(findings).filter(finding -> finding.code().equals(STANDBY)).isPresent();
+    return trouble(findings).filter(finding -> finding.is(Code.HA_STANDBY)).isPresent();
   }
 
   /** The first finding that makes the node less than healthy. With softdog it is as declared. */
   private static Optional<Finding> trouble(List<Finding> findings) {
     return findings.stream()
         .filter(finding -> finding.severity() != Finding.Severity.NOTE)
-        .filter(finding -> !finding.code().equals(QuorumRules.SOFTDOG))
-        .min(Comparator.comparing(finding -> finding.code().equals(STANDBY)));
+        .filter(finding -> !finding.is(Code.HA_SOFTDOG))
+        .min(Comparator.comparing(finding -> finding.is(Code.HA_STANDBY)));
   }
 
   List<NodeState> states() {
@@ -291,7 +291,7 @@ record PacemakerRules(Context context, Members members) {
 
   private NodeState state(NodeName node, PacemakerFacts seen) {
     List<Finding> findings = on(node);
-    Optional<String> trouble = trouble(findings).map(Finding::code);
+    Optional<Finding> trouble = trouble(findings);
     String sees =
         members.nodes().stream()
             .filter(seen::sees)
@@ -299,7 +299,11 @@ record PacemakerRules(Context context, Members members) {
             .collect(Collectors.joining(", ", "sees ", ""));
     String detail =
         trouble
-            .map(code -> (code.equals(STANDBY) ? "in standby" : sees) + " (" + code + ")")
+            .map(
+                finding ->
+                    "%s (%s)"
+                        .formatted(
+                            finding.is(Code.HA_STANDBY) ? "in standby" : sees, finding.code()))
             .orElse(sees);
     return new NodeState(
         node,

@@ -1,5 +1,6 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.graph.NodeName;
@@ -8,7 +9,6 @@ import java.util.List;
 
 /** The rules for one running node's witness, watchdog and Corosync links. */
 record QuorumRules(Members members, NodeName node, PacemakerFacts seen) {
-  static final String SOFTDOG = "HA-11";
 
   List<Finding> all() {
     List<Finding> findings = new ArrayList<>();
@@ -28,7 +28,7 @@ record QuorumRules(Members members, NodeName node, PacemakerFacts seen) {
   }
 
   private Finding noWitness(NodeName witness) {
-    return Finding.warning("HA-09", "The witness is not connected")
+    return Finding.warning(Code.HA_WITNESS_DISCONNECTED)
         .at(Location.of(node))
         .saw("corosync-qdevice has no connection to " + witness, "its vote")
         .because(
@@ -41,7 +41,7 @@ record QuorumRules(Members members, NodeName node, PacemakerFacts seen) {
   }
 
   private Finding softdog() {
-    return Finding.warning(SOFTDOG, "The watchdog is only software")
+    return Finding.warning(Code.HA_SOFTDOG)
         .at(Location.of(node))
         .saw("softdog", "a hardware watchdog")
         .because(
@@ -51,7 +51,7 @@ record QuorumRules(Members members, NodeName node, PacemakerFacts seen) {
   }
 
   private Finding linkDown(NodeName other, String link) {
-    return Finding.warning("HA-12", "A Corosync link is down")
+    return Finding.warning(Code.HA_LINK_DOWN)
         .at(Location.of(node))
         .saw("%s is not heard from %s".formatted(other, link), "all links connected")
         .because(

@@ -1,5 +1,6 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -33,7 +34,7 @@ record RollingRestart(Context context, Members members) {
   Optional<Finding> refusal() {
     return leaveCluster() && members.resources().stream().anyMatch(Layer.Drbd::isShared)
         ? Optional.of(
-            Finding.error("HA-16", "Corosync cannot restart under a mounted GFS2")
+            Finding.error(Code.HA_RESTART_UNDER_GFS2)
                 .at(Location.of(members.cluster().name().text()))
                 .saw("a change that Corosync reads only at its start", "")
                 .because(

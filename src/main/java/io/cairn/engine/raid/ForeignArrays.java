@@ -1,5 +1,6 @@
 package io.cairn.engine.raid;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Health;
@@ -131,7 +132,7 @@ record ForeignArrays(NodeName node, List<RaidView> views, NodeFacts facts) {
         .lack()
         .map(
             lack ->
-                Finding.warning("RAID-17", "Unmanaged array is degraded")
+                Finding.warning(Code.RAID_UNMANAGED_DEGRADED)
                     .at(Location.on(node, other.path()))
                     .saw(lack + uses(other), "all members")
                     .because(

@@ -1,5 +1,6 @@
 package io.cairn.engine.raid;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -67,8 +68,8 @@ final class GrowthRules {
             .map(upper -> upper.name() + " (" + upper.type() + ")")
             .collect(Collectors.joining(", "));
     return (isNew(member)
-            ? Finding.error("RAID-18", "New member has larger sectors than its array")
-            : Finding.warning("RAID-19", "Sector size of the array increases at the next assembly"))
+            ? Finding.error(Code.RAID_LARGER_SECTORS)
+            : Finding.warning(Code.RAID_SECTOR_SIZE_CHANGES))
         .at(Location.on(view.node(), member.path()))
         .saw(
             "logical sectors of %d bytes"
@@ -96,7 +97,7 @@ final class GrowthRules {
   }
 
   private static Finding misread(RaidView view, MdArray array) {
-    return Finding.error("RAID-14", "Array returns wrong data")
+    return Finding.error(Code.RAID_WRONG_DATA)
         .at(RaidRules.place(view))
         .saw(
             "the reshape from %d to %d members is stalled"
@@ -192,7 +193,7 @@ final class GrowthRules {
 
   private static Finding tooSmall(RaidView view, RaidView.Member member) {
     Size used = view.array().flatMap(MdArray::used).orElseThrow().size();
-    return Finding.error("RAID-11", "New member is too small")
+    return Finding.error(Code.RAID_MEMBER_TOO_SMALL)
         .at(Location.on(view.node(), member.path()))
         .saw(
             member.found().map(Device::size).map(Size::toString).orElse("nothing"),

@@ -39,6 +39,15 @@ record MdArray(
     members = List.copyOf(members);
   }
 
+  /** Whether any one more member may fail: md(4), "RAID1" and "RAID6". */
+  boolean survivesAnotherFailure() {
+    return switch (level) {
+      case "raid1" -> wanted - missing > 1;
+      case "raid6" -> missing < 2;
+      default -> missing == 0 && !level.equals("raid0");
+    };
+  }
+
   /** The resync state: whether redundancy is fully established. */
   enum Resync {
     DONE,

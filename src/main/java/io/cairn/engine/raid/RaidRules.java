@@ -1,5 +1,6 @@
 package io.cairn.engine.raid;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -56,7 +57,7 @@ final class RaidRules {
   }
 
   private static Finding unknown(RaidView view) {
-    return Finding.error("RAID-01", "Arrays could not be read")
+    return Finding.error(Code.RAID_UNREADABLE)
         .at(place(view))
         .saw(view.facts().unknown().orElseThrow(), "a list of the node's arrays")
         .because(
@@ -68,7 +69,7 @@ final class RaidRules {
   private static Optional<Finding> existing(RaidView view, Context context, MdArray array) {
     if (view.array().isEmpty()) {
       return Optional.of(
-          Finding.error("RAID-02", "An array of that name has other members")
+          Finding.error(Code.RAID_OTHER_MEMBERS)
               .at(place(view))
               .saw(
                   array.path() + " of " + paths(array),
@@ -81,7 +82,7 @@ final class RaidRules {
         hasDeclaredShape(view, array) ? Optional.empty() : GrowthRules.whyNot(view, context, array);
     if (whyNot.isPresent()) {
       return Optional.of(
-          Finding.error("RAID-03", "RAID level or member count differs from the declaration")
+          Finding.error(Code.RAID_OTHER_LAYOUT)
               .at(place(view))
               .saw(
                   array.level() + " of " + array.wanted() + " members",
@@ -90,7 +91,7 @@ final class RaidRules {
     }
     if (!array.isStarted()) {
       return Optional.of(
-          Finding.error("RAID-04", "Array is not started")
+          Finding.error(Code.RAID_INACTIVE)
               .at(place(view))
               .saw(
                   array.path() + " is " + array.state() + ", with " + paths(array),
@@ -154,13 +155,11 @@ final class RaidRules {
             + (faulty.isEmpty() ? "" : ", failed: " + String.join(", ", faulty))
             + (away.isEmpty() ? "" : ", not in the array: " + String.join(", ", away));
     String add = Stream.concat(away.stream(), faulty.stream()).findFirst().orElse("THE_DISK");
-    return Finding.warning("RAID-05", "Array is degraded")
+    return Finding.warning(Code.RAID_DEGRADED)
         .at(place(view))
         .saw(seen, "all of " + declared(view))
         .because(
-            array.work().filter(work -> work.action().equals("recover")).isPresent()
-                ? "Until the rebuild finishes, another disk failure can destroy all data on the array."
-                : "Another disk failure can destroy all data on the array.",
+            risk(array),
             array.work().isPresent()
                 ? ""
                 : "Replace the disk with a blank one, update the file if its path differs, and"
@@ -170,6 +169,15 @@ final class RaidRules {
                     + array.path()
                     + " --re-add "
                     + add);
+  }
+
+  private static String risk(MdArray array) {
+    if (array.survivesAnotherFailure()) {
+      return "The array survives another disk failure, but has less redundancy than declared.";
+    }
+    return array.work().filter(work -> work.action().equals("recover")).isPresent()
+        ? "Until the rebuild finishes, another disk failure can destroy all data on the array."
+        : "Another disk failure can destroy all data on the array.";
   }
 
   static boolean isAway(RaidView.Member member, MdArray array) {
@@ -183,7 +191,7 @@ final class RaidRules {
   private static Optional<Finding> notStarted(RaidView view) {
     if (view.identities().size() > 1) {
       return Optional.of(
-          Finding.error("RAID-06", "Members of different arrays with the same name")
+          Finding.error(Code.RAID_DUPLICATE_NAME)
               .at(place(view))
               .saw(String.join(" and ", view.identities().stream().sorted().toList()), "one array")
               .because(
@@ -195,7 +203,7 @@ final class RaidRules {
     }
     if (!view.carriers().isEmpty() && view.carriers().size() < view.members().size()) {
       return Optional.of(
-          Finding.error("RAID-04", "Array is not started")
+          Finding.error(Code.RAID_INACTIVE)
               .at(place(view))
               .saw("a superblock only on " + spaced(view.carriers()), "all of " + declared(view))
               .because(
@@ -240,7 +248,7 @@ final class RaidRules {
           member.isDisk() && isMissed(view) ? Optional.of(absent(view, member)) : Optional.empty();
       case MemberContent.Unknown(var why) ->
           Optional.of(
-              Finding.error("RAID-09", "Member could not be read")
+              Finding.error(Code.RAID_MEMBER_UNREADABLE)
                   .at(Location.on(view.node(), member.path()))
                   .saw(why, "a blank device, or a member of " + view.fullName())
                   .because(
@@ -270,7 +278,7 @@ final class RaidRules {
   }
 
   private static Finding lost(RaidView view, MdArray array) {
-    return Finding.error("RAID-13", "None of the array's members can be read")
+    return Finding.error(Code.RAID_NO_MEMBER_READABLE)
         .at(place(view))
         .saw(
             array.path()
@@ -289,7 +297,7 @@ final class RaidRules {
   }
 
   private static Finding absent(RaidView view, RaidView.Member member) {
-    return Finding.error("RAID-07", "Member not found")
+    return Finding.error(Code.RAID_MEMBER_NOT_FOUND)
         .at(Location.on(view.node(), member.path()))
         .saw("no such device", "a member of " + view.layer().name())
         .because(
@@ -298,7 +306,7 @@ final class RaidRules {
   }
 
   private static Finding held(RaidView view, RaidView.Member member, String what) {
-    return Finding.error("RAID-08", "Member is not blank")
+    return Finding.error(Code.RAID_MEMBER_NOT_BLANK)
         .at(Location.on(view.node(), member.path()))
         .saw(what, "a blank device, or a member of " + view.fullName())
         .because(
@@ -312,7 +320,7 @@ final class RaidRules {
   private static Finding uneven(RaidView view, List<Size> sizes) {
     Size least = sizes.stream().min(Size::compareTo).orElseThrow();
     Size most = sizes.stream().max(Size::compareTo).orElseThrow();
-    return Finding.warning("RAID-10", "Members of different size")
+    return Finding.warning(Code.RAID_SIZES_DIFFER)
         .at(place(view))
         .saw("from " + least + " to " + most, "members of equal size")
         .because(

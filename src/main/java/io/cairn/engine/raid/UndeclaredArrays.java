@@ -1,5 +1,6 @@
 package io.cairn.engine.raid;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.UndeclaredLayer;
@@ -64,7 +65,7 @@ record UndeclaredArrays(NodeName node, List<RaidView> views, RaidFacts facts) {
             .filter(each -> each.uuid().equals(Optional.of(entry.uuid())))
             .findFirst();
     return UndeclaredLayer.finding(
-        "RAID-15",
+        Code.RAID_UNDECLARED,
         node + ": " + entry.name(),
         array
             .map(
@@ -87,7 +88,7 @@ record UndeclaredArrays(NodeName node, List<RaidView> views, RaidFacts facts) {
         .findFirst()
         .map(
             entry ->
-                Finding.error("RAID-16", "Member belongs to an array of another name")
+                Finding.error(Code.RAID_OTHER_ARRAY)
                     .at(Location.on(view.node(), member.path()))
                     .saw(
                         "a member of " + entry.name() + ", which Cairn created",

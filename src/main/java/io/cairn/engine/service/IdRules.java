@@ -1,5 +1,6 @@
 package io.cairn.engine.service;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -99,7 +100,7 @@ record IdRules(Accounts accounts, Context context) {
 
   private Finding differs(Owner owner, NodeName node, long id) {
     String account = owner.kind().noun + " " + owner.name();
-    return Finding.warning("SERVICE-01", "UID or GID differs from that of the service's files")
+    return Finding.warning(Code.SERVICE_IDS_DIFFER)
         .at(Location.on(node, (owner.kind() == IdKind.USER ? owner.name() : account)))
         .saw(
             "the %s has %s %d there, and its files have %d"

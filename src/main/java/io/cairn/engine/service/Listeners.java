@@ -1,5 +1,6 @@
 package io.cairn.engine.service;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -54,7 +55,7 @@ record Listeners(Layer.Service layer, Cluster cluster) {
       return Optional.empty();
     }
     return Optional.of(
-        Finding.warning("SERVICE-02", "A service does not listen on its floating IP")
+        Finding.warning(Code.SERVICE_NOT_LISTENING)
             .at(Location.on(node, layer.name()))
             .saw(
                 "it listens on " + String.join(", ", addresses),

@@ -1,5 +1,6 @@
 package io.cairn.engine.snapshot;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.fact.NodeFacts;
@@ -189,7 +190,7 @@ public record SnapshotTimers(
   }
 
   private Finding failed(Layer layer, NodeName node) {
-    return Finding.warning("SNAP-01", "Scheduled snapshot failed")
+    return Finding.warning(Code.SNAP_FAILED)
         .at(Location.on(node, layer.name()))
         .saw(
             SnapshotUnits.service(layer.name())
@@ -201,7 +202,7 @@ public record SnapshotTimers(
 
   private Finding late(
       Layer layer, NodeName node, SnapshotSchedule schedule, Optional<Instant> taken) {
-    return Finding.warning("SNAP-02", "No snapshot for three periods")
+    return Finding.warning(Code.SNAP_OVERDUE)
         .at(Location.on(node, layer.name()))
         .saw(
             taken.map(at -> "the latest is from " + at).orElse("none at all")

@@ -59,6 +59,11 @@ public final class Lab {
     this.power = new NodePower(directory, progress);
   }
 
+  /** The lab of the user who runs Cairn. */
+  public static Lab ofUser(ClusterName name, Consumer<String> progress) {
+    return new Lab(name, LabPaths.ofUser(System.getenv()), progress);
+  }
+
   /**
    * Brings all nodes up: makes them when the lab is not there, else starts what does not run. What
    * an interrupted {@code up} has left is removed first.

@@ -1,20 +1,20 @@
 package io.cairn.provider.lab;
 
+import static io.cairn.shell.Jackson.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.provider.lab.local.LabFailure;
 
 /** The language of QEMU's control socket and of its newer options, and of the lab's own answers. */
 final class QemuJson {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private QemuJson() {}
 
   /** One line of JSON out of maps, lists, texts and numbers. */
   static String write(Object value) {
     try {
-      return MAPPER.writeValueAsString(value);
+      return JSON.writeValueAsString(value);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("no JSON of " + value + ". This is a bug in the lab.", e);
     }
@@ -23,7 +23,7 @@ final class QemuJson {
   /** The same for a person to read, with a line end. */
   static String indented(Object value) {
     try {
-      return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(value) + "\n";
+      return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(value) + "\n";
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("no JSON of " + value + ". This is a bug in the lab.", e);
     }
@@ -32,7 +32,7 @@ final class QemuJson {
   /** One line of JSON. */
   static JsonNode read(String line) {
     try {
-      return MAPPER.readTree(line);
+      return JSON.readTree(line);
     } catch (JsonProcessingException e) {
       throw new LabFailure("QEMU sent invalid JSON: " + line, e);
     }

@@ -1,8 +1,9 @@
 package io.cairn.provider.openstack;
 
+import static io.cairn.shell.Jackson.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,7 +22,6 @@ import java.util.stream.Stream;
  * @param cloud the name in clouds.yaml
  */
 record Client(String cloud) {
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final String OUTPUT = "$(";
 
   /** Each client starts for a second: a few at a time. */

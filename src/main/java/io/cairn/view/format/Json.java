@@ -1,11 +1,12 @@
 package io.cairn.view.format;
 
+import static io.cairn.shell.Jackson.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -18,7 +19,6 @@ import java.util.function.Function;
  * it.
  */
 public final class Json {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private Json() {}
 
@@ -40,7 +40,7 @@ public final class Json {
   /** On one line. */
   public static String line(JsonNode node) {
     try {
-      return MAPPER.writeValueAsString(node) + "\n";
+      return JSON.writeValueAsString(node) + "\n";
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("This is a bug in Cairn: a value that is no JSON", e);
     }
@@ -57,7 +57,7 @@ public final class Json {
     DefaultPrettyPrinter printer =
         new DefaultPrettyPrinter(separators).withObjectIndenter(lines).withArrayIndenter(lines);
     try {
-      return MAPPER.writer(printer).writeValueAsString(node) + "\n";
+      return JSON.writer(printer).writeValueAsString(node) + "\n";
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("This is a bug in Cairn: a value that is no JSON", e);
     }

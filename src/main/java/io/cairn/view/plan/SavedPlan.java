@@ -1,8 +1,9 @@
 package io.cairn.view.plan;
 
+import static io.cairn.shell.Jackson.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.LayerName;
@@ -48,7 +49,7 @@ public record SavedPlan(
   /** Reads a saved text; empty where it is none of this version. */
   public static Optional<SavedPlan> read(String text) {
     try {
-      JsonNode json = new ObjectMapper().readTree(text);
+      JsonNode json = JSON.readTree(text);
       return json.path("format").asInt() == FORMAT
           ? Optional.of(
               new SavedPlan(

@@ -1,10 +1,10 @@
 package io.cairn.view.status;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding.Severity;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.LayerState.Sync;
-import io.cairn.engine.UnansweredProbes;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.view.LockHolderText;
@@ -82,7 +82,7 @@ public record Verdict(Health health, String text) {
                 new Cause(
                     Health.FAILED,
                     "I/O on %s is suspended on %s (%s)"
-                        .formatted(state.layer(), state.node(), UnansweredProbes.IO_SUSPENDED)))
+                        .formatted(state.layer(), state.node(), Code.DRBD_IO_SUSPENDED.id())))
         .forEach(causes::add);
     status.nodes().stream()
         .filter(node -> !status.answered(node))
@@ -97,8 +97,7 @@ public record Verdict(Health health, String text) {
   }
 
   private static boolean isSuspended(LayerState state) {
-    return state.findings().stream()
-        .anyMatch(finding -> finding.code().equals(UnansweredProbes.IO_SUSPENDED));
+    return state.findings().stream().anyMatch(finding -> finding.is(Code.DRBD_IO_SUSPENDED));
   }
 
   private static Stream<Cause> layerCauses(Status status, Layer layer) {

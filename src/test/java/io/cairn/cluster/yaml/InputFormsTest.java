@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.cluster.CasesTest;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
+import io.cairn.diagnostic.Finding;
+import io.cairn.diagnostic.ProblemCode;
 import io.cairn.graph.Backup;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
@@ -335,7 +337,7 @@ final class InputFormsTest {
   private static List<ProblemCode> notes(String text) {
     return CasesTest.problems(ClusterFile.parse("cluster.yaml", text)).stream()
         .map(Problem::code)
-        .filter(code -> code.severity() == Problem.Severity.NOTE)
+        .filter(code -> code.severity() == Finding.Severity.NOTE)
         .toList();
   }
 

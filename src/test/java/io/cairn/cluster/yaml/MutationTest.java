@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.cluster.CasesTest;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ExamplesTest;
-import io.cairn.cluster.yaml.ProblemCode.Level;
+import io.cairn.diagnostic.ProblemCode.Level;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

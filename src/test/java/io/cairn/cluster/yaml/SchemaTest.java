@@ -18,7 +18,7 @@ import io.cairn.Golden;
 import io.cairn.cluster.CasesTest;
 import io.cairn.cluster.ExamplesTest;
 import io.cairn.cluster.reference.SchemaWriter;
-import io.cairn.cluster.yaml.ProblemCode.Level;
+import io.cairn.diagnostic.ProblemCode.Level;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;

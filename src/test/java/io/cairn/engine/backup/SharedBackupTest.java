@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
 import io.cairn.cluster.yaml.Problem;
+import io.cairn.diagnostic.Finding;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
@@ -62,7 +63,7 @@ final class SharedBackupTest {
       assertThat(new BackupEngine().check(cluster)).isEmpty();
       assertThat(((ParseResult.Parsed) ClusterFile.parse("c.yaml", file)).file().warnings())
           .extracting(problem -> problem.code().id(), Problem::severity)
-          .contains(tuple("FILE-107", Problem.Severity.NOTE));
+          .contains(tuple("FILE-107", Finding.Severity.NOTE));
     }
   }
 

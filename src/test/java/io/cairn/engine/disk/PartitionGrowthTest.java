@@ -3,6 +3,7 @@ package io.cairn.engine.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Stack;
@@ -70,7 +71,7 @@ class PartitionGrowthTest {
   void refusesWhereAnotherPartitionLiesBehindIt() {
     assertThat(finding(disk("2G", ", size: 600M", ", size: 522M")))
         .isEqualTo(
-            Finding.error("DISK-08", "No free space after the partition")
+            Finding.error(Code.DISK_NO_SPACE_TO_GROW)
                 .at(Location.on(new NodeName("n1"), new LayerName("p0")))
                 .saw(
                     "the next partition is p1 (/dev/vdb2, 522 MiB): the size is 500 MiB, and can be"

@@ -7,7 +7,10 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Stack;
 import io.cairn.engine.step.Effect;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What an array would suffer from later, and how one is started that lacks members. */
 class RaidAdviceTest {
@@ -45,6 +48,34 @@ class RaidAdviceTest {
     assertThat(ENGINE.check(stack.context()))
         .extracting(Finding::code)
         .containsExactly("RAID-05", "RAID-18");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "raid1,2,1,false",
+    "raid1,3,1,true",
+    "raid5,3,1,false",
+    "raid6,4,1,true",
+    "raid6,4,2,false",
+    "raid10,4,1,false"
+  })
+  void knowsWhetherADegradedArraySurvivesAnotherFailure(
+      String level, int members, int missing, boolean survives) {
+    MdArray array =
+        new MdArray(
+            "/dev/md127",
+            Optional.empty(),
+            Optional.empty(),
+            level,
+            "clean",
+            members,
+            Optional.empty(),
+            missing,
+            List.of(),
+            Optional.empty(),
+            MdArray.Resync.DONE,
+            Optional.empty());
+    assertThat(array.survivesAnotherFailure()).isEqualTo(survives);
   }
 
   @Test

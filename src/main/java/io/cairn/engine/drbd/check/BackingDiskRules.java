@@ -1,5 +1,6 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -49,7 +50,7 @@ record BackingDiskRules(ResourceView view, Context context) {
         .filter(_ -> isBlank)
         .map(
             on ->
-                Finding.error("DRBD-28", "No replica is left")
+                Finding.error(Code.DRBD_NO_REPLICA)
                     .at(Location.of(view.name()))
                     .saw(
                         "the resource was active on " + on.node() + ", and no disk holds its data",
@@ -76,7 +77,7 @@ record BackingDiskRules(ResourceView view, Context context) {
     boolean isDisk = context.cluster().below(view.declared(), on.node()) instanceof Below.OnDisk;
     return isDisk && on.known().disk().size().isEmpty() && on.known().disk().kernelPath().isEmpty()
         ? Optional.of(
-            Finding.error("DRBD-10", "Disk not found")
+            Finding.error(Code.DRBD_DISK_NOT_FOUND)
                 .at(place(on))
                 .saw("no block device of that name", "the disk that the cluster file names")
                 .because(
@@ -93,7 +94,7 @@ record BackingDiskRules(ResourceView view, Context context) {
       case Metadata.Unknown seen when seen.equals(Metadata.OF_NINE) -> Optional.of(ofNine(on));
       case Metadata.Unknown(var why) ->
           Optional.of(
-              Finding.error("DRBD-11", "DRBD metadata cannot be read")
+              Finding.error(Code.DRBD_METADATA_UNREADABLE)
                   .at(place(on))
                   .saw(why, "readable metadata")
                   .because(
@@ -111,7 +112,7 @@ record BackingDiskRules(ResourceView view, Context context) {
   }
 
   private Finding ofNine(ResourceView.OnNode on) {
-    return Finding.error("DRBD-47", "Disk belongs to a resource of DRBD 9")
+    return Finding.error(Code.DRBD_VERSION_9_METADATA)
         .at(place(on))
         .saw("metadata of DRBD 9", "a blank disk, or a DRBD 8.4 replica")
         .because(
@@ -144,7 +145,7 @@ record BackingDiskRules(ResourceView view, Context context) {
   }
 
   private Finding foreignMetadata(ResourceView.OnNode on) {
-    return Finding.error("DRBD-12", "Disk belongs to an unknown DRBD resource")
+    return Finding.error(Code.DRBD_UNKNOWN_METADATA)
         .at(place(on))
         .saw("DRBD metadata, but no " + DrbdPaths.resource(view.name()), "a blank disk")
         .because(
@@ -169,7 +170,7 @@ record BackingDiskRules(ResourceView view, Context context) {
             })
         .map(
             users ->
-                Finding.error("DRBD-13", "Disk is in use")
+                Finding.error(Code.DRBD_DISK_IN_USE)
                     .at(place(on))
                     .saw(users, "an unused disk")
                     .because(
@@ -180,7 +181,7 @@ record BackingDiskRules(ResourceView view, Context context) {
   private Optional<Finding> carries(ResourceView.OnNode on) {
     return on.known().disk().blankness() instanceof BackingContent.Carries(var what)
         ? Optional.of(
-            Finding.error("DRBD-14", "Disk is not blank")
+            Finding.error(Code.DRBD_DISK_NOT_BLANK)
                 .at(place(on))
                 .saw(what, "no signature, and zeros at its beginning")
                 .because(
@@ -211,7 +212,7 @@ record BackingDiskRules(ResourceView view, Context context) {
     boolean isKnown = view.seen().stream().allMatch(on -> on.known().disk().size().isPresent());
     return isKnown && sizes.size() == 2 && !isLessThePair(sizes) && isComparable()
         ? Optional.of(
-            Finding.error("DRBD-15", "Backing disks differ in size")
+            Finding.error(Code.DRBD_SIZES_DIFFER)
                 .at(Location.of(view.name()))
                 .saw(sectors(), "the same number of sectors on both nodes")
                 .because(

@@ -1,5 +1,6 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -96,7 +97,7 @@ record ChangedPeers(Layer.Drbd resource, Context context) {
     Set<String> hosts = new LinkedHashSet<>(near);
     hosts.addAll(hosts(ends.stream()));
     Finding finding =
-        Finding.error("DRBD-40", "An existing resource has other nodes than the file declares")
+        Finding.error(Code.DRBD_PEERS_CHANGED)
             .at(
                 others.size() == 1
                     ? Location.replica(resource.name(), others.getFirst())

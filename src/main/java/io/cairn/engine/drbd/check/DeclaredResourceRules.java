@@ -1,5 +1,6 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.drbd.state.DeclaredResources;
@@ -37,7 +38,7 @@ public final class DeclaredResourceRules {
     return nodes.size() == 2 || resource.pair().isPresent()
         ? Optional.empty()
         : Optional.of(
-            Finding.error("DRBD-01", "Third node cannot reach the first two")
+            Finding.error(Code.DRBD_NO_STACKED_ADDRESS)
                 .at(Location.of(resource.name()))
                 .saw(nodes.size() + " nodes: " + nodes, "a floating IP on the first two nodes")
                 .because(
@@ -52,7 +53,7 @@ public final class DeclaredResourceRules {
         .filter(node -> !nodes.contains(node))
         .map(
             node ->
-                Finding.error("DRBD-02", "Preferred or source node has no replica")
+                Finding.error(Code.DRBD_NODE_WITHOUT_REPLICA)
                     .at(Location.of(resource.name()))
                     .saw(node + " is not one of " + nodes, "one of its nodes")
                     .because(
@@ -83,7 +84,7 @@ public final class DeclaredResourceRules {
   }
 
   private static Finding address(Layer.Drbd resource, String seen, String wanted) {
-    return Finding.error("DRBD-03", "Peers cannot reach each other")
+    return Finding.error(Code.DRBD_NO_PEER_ADDRESS)
         .at(Location.of(resource.name()))
         .saw(seen, wanted)
         .because(
@@ -97,7 +98,7 @@ public final class DeclaredResourceRules {
     return protocol == Protocol.C
         ? Optional.empty()
         : Optional.of(
-            Finding.warning("DRBD-04", "Last writes can be lost")
+            Finding.warning(Code.DRBD_ASYNCHRONOUS)
                 .at(Location.of(resource.name()))
                 .saw("protocol " + resource.options().protocol(), "protocol C")
                 .because(
@@ -119,7 +120,7 @@ public final class DeclaredResourceRules {
             ? one
             : "{ " + cluster.nodesOf(resource).getLast() + ": " + one + " }";
     return Optional.of(
-        Finding.warning("DRBD-06", "Bandwidth of the WAN link is unknown")
+        Finding.warning(Code.DRBD_UNKNOWN_BANDWIDTH)
             .at(Location.of(resource.name()))
             .saw("link: wan without a rate", "the bandwidth that a resync may use, per second")
             .because(
@@ -133,7 +134,7 @@ public final class DeclaredResourceRules {
   private static Optional<Finding> name(Layer.Drbd resource) {
     return resource.name().text().equals("all")
         ? Optional.of(
-            Finding.error("DRBD-05", "Resource name is reserved")
+            Finding.error(Code.DRBD_RESERVED_NAME)
                 .at(Location.of("all"))
                 .saw("a resource named all", "another name")
                 .because(

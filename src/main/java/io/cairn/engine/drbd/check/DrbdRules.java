@@ -1,5 +1,6 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Finding.Severity;
 import io.cairn.diagnostic.Location;
@@ -54,8 +55,7 @@ public final class DrbdRules {
   }
 
   private static Finding twoWhoDecide(NodeName node) {
-    return Finding.warning(
-            "DRBD-41", "Pacemaker is in control, but the file declares manual failover")
+    return Finding.warning(Code.DRBD_UNDER_PACEMAKER)
         .at(Location.of(node))
         .saw("Pacemaker manages the resources there", "manual failover")
         .because(
@@ -120,7 +120,7 @@ public final class DrbdRules {
     return version.filter(found -> found.startsWith("8.4.")).isPresent()
         ? Optional.empty()
         : Optional.of(
-            Finding.error("DRBD-30", "DRBD module is missing or not supported")
+            Finding.error(Code.DRBD_MODULE_UNSUPPORTED)
                 .at(Location.of(node))
                 .saw(
                     version.map("DRBD "::concat).orElse("no drbd module for the running kernel"),
@@ -145,7 +145,7 @@ public final class DrbdRules {
     return nine.isEmpty() || facts.isNine()
         ? Optional.empty()
         : Optional.of(
-            Finding.warning("DRBD-48", "Another DRBD version would load after a reboot")
+            Finding.warning(Code.DRBD_OTHER_VERSION_AT_BOOT)
                 .at(Location.of(node))
                 .saw(nine, "DRBD 8.4 for every installed kernel")
                 .because(
@@ -160,7 +160,7 @@ public final class DrbdRules {
         .filter(file -> !file.isOurs() && !DrbdConfig.isPristine(file))
         .map(
             _ ->
-                Finding.error("DRBD-31", "DRBD's common settings were edited")
+                Finding.error(Code.DRBD_COMMON_EDITED)
                     .at(Location.of(node).within(DrbdPaths.GLOBAL))
                     .saw("settings that neither the package nor Cairn wrote", "the package's file")
                     .because(
@@ -174,7 +174,7 @@ public final class DrbdRules {
         .filter(file -> !file.effective().contains("drbd.d/*.res"))
         .map(
             _ ->
-                Finding.error("DRBD-32", "drbd.conf does not include the resource files")
+                Finding.error(Code.DRBD_NOT_INCLUDED)
                     .at(Location.of(node).within("/etc/drbd.conf"))
                     .saw("no include of drbd.d/*.res", "the package's file")
                     .because(
@@ -221,7 +221,7 @@ public final class DrbdRules {
     return different.size() < 2 && isClear
         ? Optional.empty()
         : Optional.of(
-            Finding.error("DRBD-33", "Nodes disagree on minor or port")
+            Finding.error(Code.DRBD_MINOR_OR_PORT_DIFFERS)
                 .at(Location.of(view.name()))
                 .saw(String.join("; ", slots), "the same minor and port on both nodes")
                 .because(
@@ -245,7 +245,7 @@ public final class DrbdRules {
   }
 
   private static Finding foreign(ResourceView view, NodeName node, ResourceFile file) {
-    return Finding.error("DRBD-34", "Resource was not created by Cairn")
+    return Finding.error(Code.DRBD_FOREIGN_RESOURCE)
         .at(Location.of(node).within(file.path()))
         .saw(
             "resource " + String.join(", ", file.resources()) + ", minors " + file.minors(),
@@ -277,7 +277,7 @@ public final class DrbdRules {
     return !isInstalled || versions.stream().distinct().count() < 2
         ? Optional.empty()
         : Optional.of(
-            Finding.warning("DRBD-35", "Nodes run different versions")
+            Finding.warning(Code.DRBD_VERSIONS_DIFFER)
                 .at(Location.of(view.name()))
                 .saw(String.join("; ", versions), "the same version on both nodes")
                 .because(

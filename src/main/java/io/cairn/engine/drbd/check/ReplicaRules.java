@@ -1,5 +1,6 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -29,7 +30,7 @@ public record ReplicaRules(ResourceView view, Context context) {
   private Optional<Finding> lostDisk(ResourceView.OnNode on, ProcDrbd.Minor minor) {
     return minor.disk().local().isDetached() && view.isBroughtUp(on)
         ? Optional.of(
-            Finding.warning("DRBD-25", "Node has lost its disk")
+            Finding.warning(Code.DRBD_DISKLESS)
                 .at(place(on))
                 .saw("disk " + minor.disk().local(), "UpToDate")
                 .because(
@@ -50,7 +51,7 @@ public record ReplicaRules(ResourceView view, Context context) {
     if (awaitsFencing(on)) {
       NodeName peer = view.peerOf(on.node());
       return Optional.of(
-          Finding.error("DRBD-45", "I/O is suspended")
+          Finding.error(Code.DRBD_IO_SUSPENDED)
               .at(place(on))
               .saw(peer + " is lost, and not fenced yet", "running I/O")
               .because(
@@ -61,7 +62,7 @@ public record ReplicaRules(ResourceView view, Context context) {
     }
     return minor.isSuspended()
         ? Optional.of(
-            Finding.error("DRBD-45", "I/O is suspended")
+            Finding.error(Code.DRBD_IO_SUSPENDED)
                 .at(place(on))
                 .saw("flags " + minor.flags(), "running I/O")
                 .because(
@@ -74,7 +75,7 @@ public record ReplicaRules(ResourceView view, Context context) {
   private Optional<Finding> paused(ResourceView.OnNode on, ProcDrbd.Minor minor) {
     return minor.isPaused() && minor.isPausedHere()
         ? Optional.of(
-            Finding.warning("DRBD-46", "Resync is paused")
+            Finding.warning(Code.DRBD_RESYNC_PAUSED)
                 .at(place(on))
                 .saw("flags " + minor.flags(), "a running resync")
                 .because(
@@ -88,7 +89,7 @@ public record ReplicaRules(ResourceView view, Context context) {
             && minor.disk().toString().equals("UpToDate/UpToDate")
             && minor.outOfSync().filter(size -> size.bytes() > 0).isPresent()
         ? Optional.of(
-            Finding.warning("DRBD-26", "Replicas differ")
+            Finding.warning(Code.DRBD_OUT_OF_SYNC)
                 .at(place(on))
                 .saw(minor.outOfSync().orElseThrow() + " out of sync", "none")
                 .because(
@@ -127,7 +128,7 @@ public record ReplicaRules(ResourceView view, Context context) {
             .collect(Collectors.joining(" "));
     return switch (split.past()) {
       case COMMON ->
-          Finding.error("DRBD-20", "Split brain")
+          Finding.error(Code.DRBD_SPLIT_BRAIN)
               .at(Location.of(view.name()))
               .saw(seen, "two replicas of the same data")
               .because(
@@ -137,7 +138,7 @@ public record ReplicaRules(ResourceView view, Context context) {
                       + view.name()
                       + " --keep NODE");
       case NONE ->
-          Finding.error("DRBD-44", "Replicas hold unrelated data")
+          Finding.error(Code.DRBD_UNRELATED_DATA)
               .at(Location.of(view.name()))
               .saw(seen, "two replicas of the same data")
               .because(

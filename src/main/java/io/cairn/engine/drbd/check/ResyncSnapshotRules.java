@@ -1,5 +1,6 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.BlockProvider;
@@ -38,7 +39,7 @@ record ResyncSnapshotRules(ResourceView view, Context context) {
   }
 
   private Finding needless(ResourceView.OnNode on, String taken) {
-    return Finding.warning("DRBD-36", "Snapshot from before a resync still exists")
+    return Finding.warning(Code.DRBD_RESYNC_SNAPSHOT_LEFT)
         .at(Location.replica(view.name(), on.node()))
         .saw("one of " + taken + ", and an up-to-date replica", "none")
         .because(
@@ -50,8 +51,7 @@ record ResyncSnapshotRules(ResourceView view, Context context) {
   }
 
   private Finding lastState(ResourceView.OnNode on, String taken) {
-    return Finding.warning(
-            "DRBD-37", "Resync is incomplete; the replica can be restored from its snapshot")
+    return Finding.warning(Code.DRBD_RESYNC_INCOMPLETE)
         .at(Location.replica(view.name(), on.node()))
         .saw(
             "a snapshot of "

@@ -1,5 +1,6 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -37,9 +38,7 @@ final class StackedResourceRules {
         .findFirst()
         .map(
             on ->
-                Finding.error(
-                        "DRBD-16",
-                        "A resource on three nodes only grows while all three are connected")
+                Finding.error(Code.DRBD_GROWTH_NEEDS_ALL_NODES)
                     .at(Location.replica(view.name(), on.node()))
                     .saw(on.minor().orElseThrow().connection(), "connected")
                     .because(
@@ -81,8 +80,7 @@ final class StackedResourceRules {
     return without.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            Finding.error(
-                    "DRBD-17", "A third replica of an existing resource needs a separate layer")
+            Finding.error(Code.DRBD_THIRD_REPLICA_NEEDS_LAYER)
                 .at(
                     Location.of(upper.name())
                         .named(upper.name() + " on " + String.join(" and ", without)))

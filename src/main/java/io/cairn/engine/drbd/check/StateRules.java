@@ -1,5 +1,6 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -47,7 +48,7 @@ record StateRules(ResourceView view, Context context) {
     return primaries.size() < 2 || view.declared().isShared()
         ? Optional.empty()
         : Optional.of(
-            Finding.error("DRBD-21", "Primary on both nodes")
+            Finding.error(Code.DRBD_TWO_PRIMARIES)
                 .at(Location.of(view.name()))
                 .saw("primary on " + primaries, "primary on one node")
                 .because(
@@ -76,7 +77,7 @@ record StateRules(ResourceView view, Context context) {
   }
 
   private Finding standAlone(String seen) {
-    return Finding.warning("DRBD-22", "Node is StandAlone")
+    return Finding.warning(Code.DRBD_STANDALONE)
         .at(Location.of(view.name()))
         .saw(seen, "connected")
         .because(
@@ -86,7 +87,7 @@ record StateRules(ResourceView view, Context context) {
   }
 
   private Finding waiting(String seen) {
-    return Finding.warning("DRBD-23", "Nodes are not connected")
+    return Finding.warning(Code.DRBD_DISCONNECTED)
         .at(Location.of(view.name()))
         .saw(seen, "connected")
         .because(
@@ -113,7 +114,7 @@ record StateRules(ResourceView view, Context context) {
     }
     String snapshot = kept.getFirst().known().goingBackTo().orElseThrow();
     return Optional.of(
-        Finding.error("DRBD-29", "A snapshot restore is incomplete")
+        Finding.error(Code.DRBD_RESTORE_INCOMPLETE)
             .at(Location.of(view.name()))
             .saw(
                 "the replicas were being restored to snapshot %s; kept down on %s"
@@ -145,7 +146,7 @@ record StateRules(ResourceView view, Context context) {
     return !isUp || isGood || isNew
         ? Optional.empty()
         : Optional.of(
-            Finding.error("DRBD-24", "No replica is up to date")
+            Finding.error(Code.DRBD_NONE_UP_TO_DATE)
                 .at(Location.of(view.name()))
                 .saw(
                     view.seen().stream()

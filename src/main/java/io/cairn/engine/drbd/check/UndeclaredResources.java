@@ -1,5 +1,6 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -63,7 +64,7 @@ record UndeclaredResources(NodeName node, Context context, DrbdFacts facts) {
         DeclaredResources.all(context.cluster()).stream()
             .anyMatch(resource -> resource.name().text().equals(name));
     return UndeclaredLayer.finding(
-        "DRBD-42",
+        Code.DRBD_UNDECLARED,
         node + ": " + name,
         "a DRBD resource, " + devices,
         isElsewhere
@@ -81,7 +82,7 @@ record UndeclaredResources(NodeName node, Context context, DrbdFacts facts) {
         .map(file -> String.join(", ", file.resources()))
         .map(
             name ->
-                Finding.error("DRBD-43", "Disk belongs to a resource with another name")
+                Finding.error(Code.DRBD_OTHER_RESOURCE)
                     .at(Location.replica(layer.name(), on.node()).within(disk))
                     .saw("the replica of " + name + ", which Cairn created", "a blank disk")
                     .because("A resource cannot be renamed.", UndeclaredLayer.nameAgain(name)));

@@ -1,5 +1,6 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -50,7 +51,7 @@ final class UndeclaredStackedResource {
 
   private static Finding finding(ResourceView view, ResourceView.OnNode on, ResourceFile file) {
     String other = String.join(", ", file.resources());
-    return Finding.error("DRBD-39", "Another resource is stacked on this one")
+    return Finding.error(Code.DRBD_STACKED_ON_TOP)
         .at(Location.replica(view.name(), on.node()))
         .saw(
             other + " over " + view.slot().device() + ", in " + file.path(),

@@ -157,9 +157,8 @@ public final class DrbdConfig {
 
   // DRBD needs timeout (in 0.1 s) < 10 x ping-int and < 10 x connect-int, and ping-timeout below
   // ping-int. The default ping-timeout of 0.5 s is short for a loaded node. after-sb-*: data is
-  // never discarded without an operator's decision. verify-alg detects accidental corruption, for
-  // which 32 bits suffice and CPUs have an instruction; they would not suffice to skip blocks in a
-  // resync (csums-alg).
+  // never discarded without an operator's decision. verify-alg only has to detect accidental
+  // corruption.
   private static String net(Resource resource) {
     NodeName one = resource.peers().getFirst().node();
     NodeName other = resource.peers().getLast().node();

@@ -1,5 +1,6 @@
 package io.cairn.engine.drbd.plan;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -103,7 +104,7 @@ public record ReplicaRebuild(ResourceView view, ResourceView.OnNode from, Resour
   }
 
   private Finding oneReplicaOnly() {
-    return Finding.warning("DRBD-27", "Only one replica")
+    return Finding.warning(Code.DRBD_ONE_REPLICA)
         .at(Location.of(view.name()))
         .saw(why() + ", and only " + from.node() + " has the data", "a replica on both nodes")
         .because(
@@ -119,7 +120,7 @@ public record ReplicaRebuild(ResourceView view, ResourceView.OnNode from, Resour
   }
 
   private Finding oneOfThree() {
-    return Finding.warning("DRBD-27", "A replica is missing")
+    return Finding.warning(Code.DRBD_REPLICA_MISSING)
         .at(Location.of(view.name()))
         .saw(why() + ", and has no replica", "a replica on each node")
         .because("Redundancy is reduced until the resync is complete.", correction());
@@ -131,7 +132,7 @@ public record ReplicaRebuild(ResourceView view, ResourceView.OnNode from, Resour
   }
 
   private Finding noGoodReplica() {
-    return Finding.error("DRBD-18", "The remaining replica is not up to date")
+    return Finding.error(Code.DRBD_REMAINING_REPLICA_STALE)
         .at(Location.replica(view.name(), from.node()))
         .saw(
             from.minor()
@@ -176,7 +177,7 @@ public record ReplicaRebuild(ResourceView view, ResourceView.OnNode from, Resour
         .filter(size -> size.bytes() > usableSize.bytes())
         .map(
             size ->
-                Finding.error("DRBD-19", "Disk is too small for the replica")
+                Finding.error(Code.DRBD_DISK_TOO_SMALL)
                     .at(Location.replica(view.name(), to.node()))
                     .saw(
                         "space for " + usableSize + " beside DRBD's metadata",

@@ -1,5 +1,6 @@
 package io.cairn.engine.drbd.plan;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -130,7 +131,7 @@ public record StackedResourceInsertion(ResourceView view, Context context) {
     return refused()
         .map(
             refused ->
-                Finding.error("DRBD-38", "A resource cannot be inserted below this data")
+                Finding.error(Code.DRBD_CANNOT_INSERT)
                     .at(Location.replica(view.name(), near().active()))
                     .saw(
                         lower().name()

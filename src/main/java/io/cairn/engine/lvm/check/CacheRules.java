@@ -1,5 +1,6 @@
 package io.cairn.engine.lvm.check;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -63,7 +64,7 @@ record CacheRules(
   }
 
   private Finding notOurs(AttachedCache there) {
-    return Finding.error("LVM-30", "Cache not created by Cairn")
+    return Finding.error(Code.LVM_FOREIGN_CACHE)
         .at(Location.on(node, target()))
         .saw(there.inWords() + " in " + there.pool(), wanted())
         .because(
@@ -77,7 +78,7 @@ record CacheRules(
     boolean holdsBack = there.isOtherThan(Cache.Mode.WRITETHROUGH);
     boolean isKnown =
         there.shape().kind() == Cache.Kind.DM_WRITECACHE || there.volume().cache().isPresent();
-    return Finding.error("LVM-32", "Cache device missing")
+    return Finding.error(Code.LVM_CACHE_MISSING)
         .at(Location.on(node, target()))
         .saw(there.inWords() + " in " + there.pool() + ", with a missing device", wanted())
         .because(
@@ -101,7 +102,7 @@ record CacheRules(
   }
 
   private Finding failed(AttachedCache there) {
-    return Finding.error("LVM-33", "Cache has failed")
+    return Finding.error(Code.LVM_CACHE_FAILED)
         .at(Location.on(node, target()))
         .saw(there.volume().health(), "a cache that reports its dirty blocks")
         .because(

@@ -1,5 +1,6 @@
 package io.cairn.engine.lvm.check;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -85,7 +86,7 @@ record LvDriftRules(
   }
 
   private Finding share(VolumeSize size, Part part, long taken) {
-    return Finding.warning("LVM-41", "Logical volume smaller than its percentage")
+    return Finding.warning(Code.LVM_BELOW_PERCENTAGE)
         .at(at())
         .saw(
             "%s, which is %d%%".formatted(volume.size(), taken),
@@ -105,7 +106,7 @@ record LvDriftRules(
         .filter(wanted -> volume.chunk().filter(has -> !has.equals(wanted)).isPresent())
         .map(
             wanted ->
-                Finding.warning("LVM-42", "Thin pool has another chunk size than declared")
+                Finding.warning(Code.LVM_OTHER_CHUNK_SIZE)
                     .at(at())
                     .saw("a chunk size of " + volume.chunk().orElseThrow(), wanted.toString())
                     .because(
@@ -122,7 +123,7 @@ record LvDriftRules(
         .filter(has -> !has.equals(wanted))
         .map(
             has ->
-                Finding.warning("LVM-47", "Thin volume in another pool than declared")
+                Finding.warning(Code.LVM_OTHER_POOL)
                     .at(at())
                     .saw("in " + has, "in " + wanted)
                     .because(
@@ -159,7 +160,7 @@ record LvDriftRules(
 
   private Finding place(List<DevicePath> wanted, List<String> elsewhere) {
     String on = wanted.stream().map(DevicePath::text).collect(Collectors.joining(" "));
-    return Finding.warning("LVM-43", "Logical volume on another device than declared")
+    return Finding.warning(Code.LVM_LV_ON_OTHER_PV)
         .at(at())
         .saw("on " + String.join(", ", elsewhere), "on " + on.replace(" ", ", "))
         .because(

@@ -1,5 +1,6 @@
 package io.cairn.engine.lvm.check;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -84,7 +85,7 @@ public record LvRules(
   }
 
   private Finding fullSoon(LayerState.Pace pace) {
-    return Finding.warning("LVM-37", "Thin pool will be full within a day")
+    return Finding.warning(Code.LVM_POOL_FULL_SOON)
         .at(Location.on(node, layers.name(), layer.name()))
         .saw(pace.sentence(), "free space for more than a day")
         .because(
@@ -101,7 +102,7 @@ public record LvRules(
   }
 
   private Finding notOurs(Lv volume) {
-    return Finding.error("LVM-18", "Logical volume not created by Cairn")
+    return Finding.error(Code.LVM_FOREIGN_LV)
         .at(
             Location.on(
                 node,
@@ -126,7 +127,7 @@ public record LvRules(
   }
 
   private Finding otherType(Lv volume) {
-    return Finding.error("LVM-19", "Logical volume of another type than declared")
+    return Finding.error(Code.LVM_OTHER_TYPE)
         .at(Location.on(node, layers.name(), layer.name()))
         .saw(volume.type(), String.join(" or ", types()))
         .because(
@@ -160,7 +161,7 @@ public record LvRules(
   }
 
   private Finding tooLarge(Lv volume, String why, String correction) {
-    return Finding.warning(VolumeSizes.LARGER, "Logical volume larger than declared")
+    return Finding.warning(Code.LVM_LV_LARGER)
         .at(Location.on(node, layers.name(), layer.name()))
         .saw(
             volume.size().toString(),
@@ -175,7 +176,7 @@ public record LvRules(
 
   // lib/metadata/lv_manip.c: "Snapshot origin volumes can be resized only while inactive"
   private Finding heldBySnapshots(Lv volume) {
-    return Finding.error("LVM-34", "Logical volume with snapshots cannot be extended")
+    return Finding.error(Code.LVM_ORIGIN_CANNOT_GROW)
         .at(Location.on(node, layers.name(), layer.name()))
         .saw(
             volume.size() + ", with the snapshots " + String.join(", ", snapshots(volume)),
@@ -223,7 +224,7 @@ public record LvRules(
   }
 
   private Finding beyond(Layer.ThinPool pool, Size promised, Size most) {
-    return Finding.error("LVM-31", "Thin volume would exceed the maximum size of its pool")
+    return Finding.error(Code.LVM_THIN_EXCEEDS_POOL)
         .at(Location.on(node, layers.name(), layer.name()))
         .saw(
             promised + " provisioned in total to the volumes of " + pool.name(),
@@ -237,7 +238,7 @@ public record LvRules(
   }
 
   private Finding ill(Lv volume) {
-    return Finding.error("LVM-21", "Logical volume is unhealthy")
+    return Finding.error(Code.LVM_LV_UNHEALTHY)
         .at(Location.on(node, layers.name(), layer.name()))
         .saw(volume.health(), "an empty lv_health_status")
         .because(

@@ -1,5 +1,6 @@
 package io.cairn.engine.lvm.check;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.fact.BlockDevices.Device;
@@ -39,7 +40,7 @@ public record LvmNodeRules(NodeName node, PvVisibility view, LvmFacts facts) {
   }
 
   private Finding unknown(String why) {
-    return Finding.error("LVM-01", "LVM does not answer")
+    return Finding.error(Code.LVM_NO_ANSWER)
         .at(Location.of(node))
         .saw(why, "output from pvs, vgs, lvs and lvmconfig")
         .because(
@@ -79,7 +80,7 @@ public record LvmNodeRules(NodeName node, PvVisibility view, LvmFacts facts) {
                               : "")));
       case LvmWarning.Mismatch(var text) ->
           Optional.of(
-              Finding.error("LVM-04", "Logical volume is active on the wrong device")
+              Finding.error(Code.LVM_WRONG_DEVICE)
                   .at(Location.of(node))
                   .saw(text, "the device that the filter accepts")
                   .because(
@@ -97,17 +98,16 @@ public record LvmNodeRules(NodeName node, PvVisibility view, LvmFacts facts) {
   }
 
   private Finding seenTwice(String uuid) {
-    String title = "Duplicate physical volume";
     return facts.foreignDuplicates(view.groups()).contains(uuid)
-        ? Finding.warning("LVM-02", title)
-        : Finding.error("LVM-02", title);
+        ? Finding.warning(Code.LVM_DUPLICATE_PV)
+        : Finding.error(Code.LVM_DUPLICATE_PV);
   }
 
   /** A foreign group is its owner's to repair, and blocks nothing here. */
   private Finding missing(String group) {
     return isDeclared(group)
-        ? Finding.error("LVM-03", "Physical volume missing")
-        : Finding.warning("LVM-03", "Physical volume missing");
+        ? Finding.error(Code.LVM_PV_MISSING)
+        : Finding.warning(Code.LVM_PV_MISSING);
   }
 
   private boolean isHeldBack(String device) {
@@ -115,7 +115,7 @@ public record LvmNodeRules(NodeName node, PvVisibility view, LvmFacts facts) {
   }
 
   private Finding other(String text) {
-    return Finding.warning("LVM-05", "LVM reports a warning")
+    return Finding.warning(Code.LVM_WARNING)
         .at(Location.of(node))
         .saw(text, "output without warnings")
         .because(
@@ -124,7 +124,7 @@ public record LvmNodeRules(NodeName node, PvVisibility view, LvmFacts facts) {
   }
 
   private Finding devicesFile() {
-    return Finding.error("LVM-06", "LVM uses a devices file")
+    return Finding.error(Code.LVM_DEVICES_FILE)
         .at(Location.of(node))
         .saw("/etc/lvm/devices/system.devices, and use_devicesfile = 1", "a filter")
         .because(
@@ -149,7 +149,7 @@ public record LvmNodeRules(NodeName node, PvVisibility view, LvmFacts facts) {
   }
 
   private Finding unreadable(String name, EffectiveSettings settings) {
-    return Finding.error("LVM-08", "Invalid LVM filter")
+    return Finding.error(Code.LVM_INVALID_FILTER)
         .at(Location.of(node))
         .saw(
             name + " = " + String.join(", ", settings.patterns(name)),
@@ -187,7 +187,7 @@ public record LvmNodeRules(NodeName node, PvVisibility view, LvmFacts facts) {
   }
 
   private Finding otherFilter(EffectiveSettings settings) {
-    return Finding.error("LVM-07", "LVM filter not written by Cairn")
+    return Finding.error(Code.LVM_FOREIGN_FILTER)
         .at(Location.on(node, "global_filter"))
         .saw(String.join(", ", settings.patterns("global_filter")), "none, or Cairn's")
         .because(
@@ -234,7 +234,7 @@ public record LvmNodeRules(NodeName node, PvVisibility view, LvmFacts facts) {
   }
 
   private Finding notSeen(Device device, DeviceFilter own) {
-    return Finding.error("LVM-09", "Filter hides a physical volume")
+    return Finding.error(Code.LVM_FILTER_HIDES_PV)
         .at(Location.on(node, device.path()))
         .saw("filter = " + String.join(", ", own.texts()), "a filter that accepts the device")
         .because(
@@ -243,7 +243,7 @@ public record LvmNodeRules(NodeName node, PvVisibility view, LvmFacts facts) {
   }
 
   private Finding seenBelow(Device device) {
-    return Finding.error("LVM-10", "Filter accepts a backing device")
+    return Finding.error(Code.LVM_FILTER_ACCEPTS_BACKING)
         .at(Location.on(node, device.path()))
         .saw("LVM would scan the device", "hidden")
         .because(
@@ -265,7 +265,7 @@ public record LvmNodeRules(NodeName node, PvVisibility view, LvmFacts facts) {
         .filter(device -> !devices(view.hidden()).contains(device))
         .map(
             device ->
-                Finding.error("LVM-11", "Filter would hide an unmanaged volume group")
+                Finding.error(Code.LVM_FILTER_HIDES_VG)
                     .at(Location.on(node, device.path()))
                     .saw(
                         "a physical volume of " + pv.group().orElse("no volume group"),

@@ -1,5 +1,6 @@
 package io.cairn.engine.lvm.check;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -108,7 +109,7 @@ record PoolReserve(VgLayers layers, NodeName node, Context context, LvmFacts fac
   }
 
   static Finding doesNotGrow(Location place, Overcommitment sum) {
-    return Finding.warning("LVM-26", "Thin pool overcommitted without autoextend")
+    return Finding.warning(Code.LVM_NO_AUTOEXTEND)
         .at(place)
         .saw(inWords(sum), "autoextend, or volumes that fit")
         .because(
@@ -146,8 +147,7 @@ record PoolReserve(VgLayers layers, NodeName node, Context context, LvmFacts fac
   }
 
   private Finding cannotGrow(Layer.ThinPool pool, Overcommitment sum, ExtentAllocation allocation) {
-    return Finding.warning(
-            "LVM-44", "Thin pool overcommitted without free space in the volume group")
+    return Finding.warning(Code.LVM_NO_RESERVE)
         .at(at(pool))
         .saw(inWords(sum) + "; " + left(pool, allocation), toGrow(pool, allocation))
         .because(
@@ -157,7 +157,7 @@ record PoolReserve(VgLayers layers, NodeName node, Context context, LvmFacts fac
   }
 
   private Finding beyond(Layer.ThinPool pool, Overcommitment sum, Size most) {
-    return Finding.warning("LVM-46", "Thin volumes exceed the maximum size of their pool")
+    return Finding.warning(Code.LVM_THINS_EXCEED_POOL)
         .at(at(pool))
         .saw(
             inWords(sum),

@@ -1,5 +1,6 @@
 package io.cairn.engine.lvm.check;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.lvm.plan.VolumeGrowth;
@@ -105,11 +106,10 @@ public record PoolRules(
 
   /** An error would block the very plan that extends the pool. */
   private Finding full(String what) {
-    String title = "Thin pool is full";
     Finding finding =
         growth.extendsPool(pool)
-            ? Finding.warning("LVM-22", title)
-            : Finding.error("LVM-22", title);
+            ? Finding.warning(Code.LVM_POOL_FULL)
+            : Finding.error(Code.LVM_POOL_FULL);
     return finding
         .at(place())
         .saw(
@@ -143,7 +143,7 @@ public record PoolRules(
   }
 
   private Finding stuck() {
-    return Finding.warning("LVM-23", "Thin pool is nearly full and cannot autoextend")
+    return Finding.warning(Code.LVM_POOL_CANNOT_EXTEND)
         .at(place())
         .saw(
             fill() + "; " + free.map(extents -> extents + " free").orElse("free space unknown"),
@@ -164,7 +164,7 @@ public record PoolRules(
   }
 
   private Finding filling() {
-    return Finding.warning("LVM-24", "Thin pool is nearly full")
+    return Finding.warning(Code.LVM_POOL_NEARLY_FULL)
         .at(place())
         .saw(fill(), "less than " + PoolUsageLog.WARNING_PERCENT + " %")
         .because(
@@ -173,7 +173,7 @@ public record PoolRules(
   }
 
   private Finding unwatched() {
-    return Finding.warning("LVM-25", "Thin pool is not monitored")
+    return Finding.warning(Code.LVM_POOL_NOT_MONITORED)
         .at(place())
         .saw("not monitored", "monitored by dmeventd")
         .because(

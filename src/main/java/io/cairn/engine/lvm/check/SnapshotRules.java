@@ -1,5 +1,6 @@
 package io.cairn.engine.lvm.check;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -52,7 +53,7 @@ record SnapshotRules(
   }
 
   private Finding lost(SnapshotVolume snapshot) {
-    return Finding.warning("LVM-48", "Snapshot is invalid")
+    return Finding.warning(Code.LVM_SNAPSHOT_INVALID)
         .at(at(snapshot))
         .saw(
             "more changes than fit into its " + snapshot.volume().size(),
@@ -105,7 +106,7 @@ record SnapshotRules(
   }
 
   private Finding stuck(SnapshotVolume snapshot, String saw, String wanted, String correction) {
-    return Finding.warning("LVM-49", "Snapshot cannot be extended")
+    return Finding.warning(Code.LVM_SNAPSHOT_CANNOT_GROW)
         .at(at(snapshot))
         .saw(saw, wanted)
         .because(

@@ -1,5 +1,6 @@
 package io.cairn.engine.lvm.check;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
 import io.cairn.engine.UndeclaredLayer;
@@ -73,7 +74,7 @@ public record UndeclaredVolumes(NodeName node, Context context, LvmFacts facts) 
   private Finding group(LayerName group) {
     List<Lv> volumes = visible(group).toList();
     return UndeclaredLayer.finding(
-        "LVM-39",
+        Code.LVM_UNDECLARED,
         node + ": " + group,
         "a volume group" + (volumes.isEmpty() ? "" : " with " + names(volumes)),
         isElsewhere(group.text())
@@ -102,7 +103,7 @@ public record UndeclaredVolumes(NodeName node, Context context, LvmFacts facts) 
             .flatMap(part -> part)
             .collect(Collectors.joining(", "));
     return UndeclaredLayer.finding(
-        "LVM-39",
+        Code.LVM_UNDECLARED,
         node + ": " + layers.name() + "/" + volume.name(),
         seen,
         isElsewhere(volume.name())

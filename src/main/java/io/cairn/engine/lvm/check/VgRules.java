@@ -1,5 +1,6 @@
 package io.cairn.engine.lvm.check;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -105,7 +106,7 @@ public record VgRules(VgLayers layers, NodeName node, Context context, LvmFacts 
       return Optional.empty();
     }
     return Optional.of(
-        Finding.error("LVM-12", "Volume group not created by Cairn")
+        Finding.error(Code.LVM_FOREIGN_VG)
             .at(Location.on(node, layers.name()))
             .saw(
                 "a volume group of that name "
@@ -140,7 +141,7 @@ public record VgRules(VgLayers layers, NodeName node, Context context, LvmFacts 
       return Optional.empty();
     }
     return Optional.of(
-        Finding.error("LVM-13", "Volume group on other devices than declared")
+        Finding.error(Code.LVM_OTHER_PVS)
             .at(Location.on(node, layers.name()))
             .saw(
                 members.stream().map(Pv::path).collect(Collectors.joining(", ")),
@@ -166,7 +167,7 @@ public record VgRules(VgLayers layers, NodeName node, Context context, LvmFacts 
       return Optional.empty();
     }
     return Optional.of(
-        Finding.error("LVM-14", "Autoactivation enabled on a replicated volume group")
+        Finding.error(Code.LVM_AUTOACTIVATION)
             .at(Location.on(node, layers.name()))
             .saw(
                 "autoactivation enabled",
@@ -185,7 +186,7 @@ public record VgRules(VgLayers layers, NodeName node, Context context, LvmFacts 
   }
 
   private Finding notThere(DevicePath disk) {
-    return Finding.error("LVM-29", "Disk not found")
+    return Finding.error(Code.LVM_DISK_NOT_FOUND)
         .at(Location.on(node, disk))
         .saw("no such device", "a disk of " + layers.name())
         .because(
@@ -197,7 +198,7 @@ public record VgRules(VgLayers layers, NodeName node, Context context, LvmFacts 
     return group.extent().equals(Extents.SIZE)
         ? Optional.empty()
         : Optional.of(
-            Finding.error("LVM-28", "Volume group has an unsupported extent size")
+            Finding.error(Code.LVM_EXTENT_SIZE)
                 .at(Location.on(node, layers.name()))
                 .saw("extents of " + group.extent(), "extents of " + Extents.SIZE)
                 .because(
@@ -217,7 +218,7 @@ public record VgRules(VgLayers layers, NodeName node, Context context, LvmFacts 
     users.addAll(facts.node().writers(device));
     if (!users.isEmpty()) {
       return Optional.of(
-          Finding.error("LVM-15", "Device is in use")
+          Finding.error(Code.LVM_DEVICE_IN_USE)
               .at(Location.on(node, path))
               .saw(device.path() + ": " + String.join(", ", users), "a blank device")
               .because(
@@ -245,7 +246,7 @@ public record VgRules(VgLayers layers, NodeName node, Context context, LvmFacts 
       return Optional.empty();
     }
     return Optional.of(
-        Finding.error("LVM-16", "Device is not blank")
+        Finding.error(Code.LVM_DEVICE_NOT_BLANK)
             .at(Location.on(node, path))
             .saw(device.path() + ": " + String.join(", ", seen), "a blank device")
             .because(
@@ -273,7 +274,7 @@ public record VgRules(VgLayers layers, NodeName node, Context context, LvmFacts 
       return Optional.empty();
     }
     return Optional.of(
-        Finding.error("LVM-17", "Logical volumes do not fit into the volume group")
+        Finding.error(Code.LVM_VG_TOO_SMALL)
             .at(Location.on(node, layers.name()))
             .saw(
                 allocation.missing().equals(Extents.NONE)

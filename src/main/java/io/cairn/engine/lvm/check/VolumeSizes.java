@@ -11,8 +11,6 @@ import java.util.Optional;
 
 /** The volume sizes and size findings, for the commands that resize. */
 public final class VolumeSizes {
-  /** The finding of a volume that is larger than declared and cannot become smaller. */
-  public static final String LARGER = "LVM-20";
 
   private VolumeSizes() {}
 

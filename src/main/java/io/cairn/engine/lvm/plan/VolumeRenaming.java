@@ -1,5 +1,6 @@
 package io.cairn.engine.lvm.plan;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.BlockConsumer;
@@ -150,7 +151,6 @@ public record VolumeRenaming(VgLayers layers, NodeName node, Context context, Lv
   }
 
   private Finding kept(LayerName was) {
-    return Finding.error("LVM-38", "Logical volume cannot be renamed now")
-        .at(Location.on(node, layers.name() + "/" + was));
+    return Finding.error(Code.LVM_CANNOT_RENAME).at(Location.on(node, layers.name() + "/" + was));
   }
 }

@@ -1,5 +1,6 @@
 package io.cairn.engine.lvm.sizing;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
@@ -31,7 +32,7 @@ public record SectorSizes(Layer.VolumeGroup group, NodeName node, Context contex
       return Optional.empty();
     }
     return Optional.of(
-        Finding.error("LVM-50", "Mixed sector sizes in one volume group")
+        Finding.error(Code.LVM_MIXED_SECTOR_SIZES)
             .at(Location.on(node, group.name()))
             .saw(
                 sizes.entrySet().stream()

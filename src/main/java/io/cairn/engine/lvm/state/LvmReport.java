@@ -1,8 +1,9 @@
 package io.cairn.engine.lvm.state;
 
+import static io.cairn.shell.Jackson.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.engine.fact.Seen;
 import io.cairn.graph.unit.Extents;
 import io.cairn.graph.unit.Size;
@@ -18,7 +19,6 @@ import java.util.stream.Collectors;
 
 /** The parser for the JSON reports of pvs(8), vgs(8) and lvs(8) (lvmreport(7)). */
 final class LvmReport {
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private LvmReport() {}
 

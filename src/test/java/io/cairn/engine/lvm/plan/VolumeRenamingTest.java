@@ -3,6 +3,7 @@ package io.cairn.engine.lvm.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Stack;
@@ -66,7 +67,7 @@ class VolumeRenamingTest {
   void refusesAVolumeWithACache() {
     assertThat(ENGINE.check(renamed("cachedlv", "slow").context()))
         .contains(
-            Finding.error("LVM-38", "Logical volume cannot be renamed now")
+            Finding.error(Code.LVM_CANNOT_RENAME)
                 .at(Location.on(new NodeName("n1"), "VG1/cachedlv"))
                 .saw("a cache named after the volume", "none")
                 .because(

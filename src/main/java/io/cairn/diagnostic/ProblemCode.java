@@ -1,15 +1,15 @@
-package io.cairn.cluster.yaml;
+package io.cairn.diagnostic;
 
-import static io.cairn.cluster.yaml.ProblemCode.Level.FORM;
-import static io.cairn.cluster.yaml.ProblemCode.Level.MEANING;
-import static io.cairn.cluster.yaml.ProblemCode.Level.NOTE;
-import static io.cairn.cluster.yaml.ProblemCode.Level.WARNING;
-import static io.cairn.cluster.yaml.ProblemCode.Level.YAML;
+import static io.cairn.diagnostic.ProblemCode.Level.FORM;
+import static io.cairn.diagnostic.ProblemCode.Level.MEANING;
+import static io.cairn.diagnostic.ProblemCode.Level.NOTE;
+import static io.cairn.diagnostic.ProblemCode.Level.WARNING;
+import static io.cairn.diagnostic.ProblemCode.Level.YAML;
 
-import io.cairn.cluster.yaml.Problem.Severity;
+import io.cairn.diagnostic.Finding.Severity;
 
 /** The catalogue of cluster file problems; the ids are stable. */
-public enum ProblemCode {
+public enum ProblemCode implements MessageCode {
   TOO_LARGE("FILE-01", YAML, "The file is too large"),
   INVALID_YAML("FILE-02", YAML, "Invalid YAML"),
   TAB("FILE-03", YAML, "Tab in the indentation"),
@@ -127,7 +127,7 @@ public enum ProblemCode {
   NO_BACKUP("FILE-90", NOTE, "No backup is configured");
 
   /** The stage of validation that detects a problem. */
-  enum Level {
+  public enum Level {
     /** YAML syntax: the schema is never consulted. */
     YAML,
     /** A single key or value: the JSON Schema refuses it as well. */
@@ -150,17 +150,16 @@ public enum ProblemCode {
     this.title = title;
   }
 
-  /** Stable, as in {@code FILE-11}. */
+  @Override
   public String id() {
     return id;
   }
 
-  /** The title, without names from the file. */
+  @Override
   public String title() {
     return title;
   }
 
-  /** The severity. */
   public Severity severity() {
     return switch (level) {
       case YAML, FORM, MEANING -> Severity.ERROR;
@@ -169,7 +168,7 @@ public enum ProblemCode {
     };
   }
 
-  Level level() {
+  public Level level() {
     return level;
   }
 }
