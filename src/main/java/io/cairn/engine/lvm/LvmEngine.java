@@ -141,7 +141,7 @@ public final class LvmEngine implements Activatable, BlockProvider, BlockConsume
     return LvmRemoval.of(layer, context).unnamed();
   }
 
-  /** A volume's device; a group and a pool have none. */
+  /** The device of a volume; a volume group and a thin pool have none. */
   @Override
   public Optional<DevicePath> device(Layer layer, NodeName node, Context context) {
     return DeviceNames.of(layer, node, context.cluster());
@@ -215,7 +215,9 @@ public final class LvmEngine implements Activatable, BlockProvider, BlockConsume
         .isPresent();
   }
 
-  /** Unprovisioned blocks read as zeros (kernel documentation, thin-provisioning). */
+  /**
+   * A thin volume's unprovisioned blocks read as zeros (kernel documentation, thin-provisioning).
+   */
   @Override
   public Optional<Guard> readsAsZeros(Layer layer, NodeName node, Context context) {
     return layer instanceof Layer.ThinVolume
@@ -280,7 +282,7 @@ public final class LvmEngine implements Activatable, BlockProvider, BlockConsume
     }
   }
 
-  /** Assesses a lost device of that group on that node. */
+  /** Assesses the loss of a physical volume of the volume group on the node. */
   public Loss loss(Layer.VolumeGroup group, NodeName node, Context context) {
     Optional<LvmFacts> facts = context.facts(node).map(LvmFacts::of);
     if (facts.isEmpty() || facts.get().unknown().isPresent()) {

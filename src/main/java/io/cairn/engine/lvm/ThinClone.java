@@ -43,7 +43,7 @@ public record ThinClone(Layer.ThinVolume volume, NodeName node, Context context)
     return DeviceNames.mapped(layers().name(), clone);
   }
 
-  /** The obstacle to a clone of that name; an interrupted clone is none. */
+  /** The obstacle to a clone of that name; an interrupted clone is not an obstacle. */
   public Optional<VolumeSnapshots.Obstacle> toMake(LayerName clone) {
     return context
         .facts(node)

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 record ThinSchedule(Layer.ThinVolume volume, Cluster cluster) {
   static final String SCRIPT = "/usr/local/lib/cairn/thin-snapshots.sh";
 
-  /** One for each thin volume of the group, even without a declared schedule. */
+  /** One schedule for each thin volume of the volume group, even if none is declared. */
   static List<ThinSchedule> of(VgLayers layers) {
     return layers.thinVolumes().stream()
         .map(volume -> new ThinSchedule(volume, layers.cluster()))
@@ -104,7 +104,9 @@ record ThinSchedule(Layer.ThinVolume volume, Cluster cluster) {
         .max(Comparator.naturalOrder());
   }
 
-  /** As in {@code snapshots every 1h, 24 kept, latest 2026-11-27T09:00:00Z}. */
+  /**
+   * The summary for the status: {@code snapshots every 1h, 24 kept, latest 2026-11-27T09:00:00Z}.
+   */
   Optional<String> inWords(Context context, LvmFacts facts) {
     if (!isDeclared()) {
       return Optional.empty();

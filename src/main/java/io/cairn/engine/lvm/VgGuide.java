@@ -61,7 +61,7 @@ record VgGuide(Layer.VolumeGroup layer, Cluster cluster) implements LayerGuide {
     return sentences;
   }
 
-  /** As in {@code 2560 + 1024 cache + 2 its metadata}. */
+  /** The extents of a volume, as in {@code 2560 + 1024 cache + 2 cache metadata}. */
   private static String part(VgLayout.Part part, Optional<VgLayout> division) {
     if (division.isEmpty() && part.data().equals(Extents.NONE)) {
       return "a percentage of the remaining space";

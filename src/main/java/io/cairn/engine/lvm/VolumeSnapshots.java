@@ -216,7 +216,7 @@ public record VolumeSnapshots(Layer volume, NodeName node, Context context) {
     };
   }
 
-  /** Holds once the snapshot is taken. */
+  /** The condition that the snapshot has been taken. */
   public Condition taken(SnapshotName name) {
     return new Condition("snapshot " + name + " of " + volume.name() + " taken on " + node);
   }

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * their volumes.
  */
 public record ForeignVgs(NodeName node, Context context, NodeFacts facts) {
-  // lvm(8): the first single hyphen is between group and volume
+  // lvm(8): the first single hyphen separates the volume group from the logical volume
   private static final Pattern MAPPED =
       Pattern.compile("/dev/mapper/((?:[^-]|--)+)-(?:[^-]|--)+(?:-.*)?");
 

@@ -70,7 +70,7 @@ record LvDriftRules(
    * alike.
    */
   private Optional<Long> taken(Part part, int percent) {
-    // of a cached volume LVM shows the metadata of the cache
+    // for a cached volume, LVM reports the metadata size of the cache
     Extents metadata =
         layer instanceof Layer.ThinPool
             ? volume.metadata().map(Extents::holding).orElse(Extents.NONE)

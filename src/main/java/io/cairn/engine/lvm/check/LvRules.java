@@ -75,7 +75,7 @@ public record LvRules(
     return findings;
   }
 
-  /** The harmless differences from the cluster file that stay as they are. */
+  /** The harmless deviations from the cluster file that Cairn does not correct. */
   List<Finding> kept() {
     return facts
         .volume(layers.name(), layer.name().text())
@@ -142,7 +142,7 @@ public record LvRules(
       return tooMuchForItsPool(thin);
     }
     if (layer instanceof Layer.ThinPool) {
-      // autoextend grows it beyond the declared size
+      // autoextend grows a pool beyond its declared size
       return Optional.empty();
     }
     if (VolumeGrowth.declared(layer).filter(size -> volume.size().compareTo(size) < 0).isPresent()
@@ -169,7 +169,7 @@ public record LvRules(
         .because(why, correction);
   }
 
-  /** The snapshots of a thick volume, whoever took them. */
+  /** The thick snapshots of the volume, including those not taken by Cairn. */
   private List<String> snapshots(Lv volume) {
     return facts.thickSnapshots(layers.name(), volume);
   }

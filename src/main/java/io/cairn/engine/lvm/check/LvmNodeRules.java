@@ -103,7 +103,7 @@ public record LvmNodeRules(NodeName node, PvVisibility view, LvmFacts facts) {
         : Finding.error(Code.LVM_DUPLICATE_PV);
   }
 
-  /** A foreign group is its owner's to repair, and blocks nothing here. */
+  /** Only a warning for a foreign volume group: its owner repairs it, and it blocks no plan. */
   private Finding missing(String group) {
     return isDeclared(group)
         ? Finding.error(Code.LVM_PV_MISSING)

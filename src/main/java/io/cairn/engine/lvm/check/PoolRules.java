@@ -98,13 +98,16 @@ public record PoolRules(
     return value.map(p -> "%d %%".formatted((long) Math.ceil(p))).orElse("unknown");
   }
 
-  /** LVM then reports out_of_data or out_of_metadata, which adds no information. */
+  /**
+   * Whether data or metadata is full. LVM's health status out_of_data or out_of_metadata then adds
+   * no information.
+   */
   static boolean isFull(Lv volume) {
     return Stream.of(volume.fill().data(), volume.fill().metadata())
         .anyMatch(fill -> fill.filter(p -> p >= 100).isPresent());
   }
 
-  /** An error would block the very plan that extends the pool. */
+  /** Only a warning if the plan extends the pool, because an error would block that plan. */
   private Finding full(String what) {
     Finding finding =
         growth.extendsPool(pool)

@@ -23,7 +23,7 @@ public record SnapshotAutoextend(NodeName node, Context context) {
         .flatMap(settings -> settings.number("snapshot_autoextend_threshold"));
   }
 
-  /** Whether it is known to be off, which is the default. */
+  /** Whether autoextend is known to be off, which is the default. */
   boolean isOff() {
     return threshold().filter(percent -> percent >= NEVER).isPresent();
   }

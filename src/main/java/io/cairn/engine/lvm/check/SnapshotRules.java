@@ -82,7 +82,10 @@ record SnapshotRules(
     return snapshot.fill().data().filter(percent -> percent >= 50).isPresent();
   }
 
-  /** A half-full snapshot grows by half ({@code LvmConfig}), up to the most that it can use. */
+  /**
+   * Whether there is free space to extend a half-full snapshot by half ({@code LvmConfig}), or up
+   * to its maximum useful size.
+   */
   private boolean hasSpaceFor(Lv snapshot) {
     Extents now = Extents.holding(snapshot.size());
     Extents half = now.without(now.part(new Percent(50)));

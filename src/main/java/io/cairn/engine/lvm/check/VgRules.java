@@ -177,7 +177,7 @@ public record VgRules(VgLayers layers, NodeName node, Context context, LvmFacts 
                 "vgchange --setautoactivation n " + layers.name()));
   }
 
-  /** The disks that the file names and the node does not have. */
+  /** The declared disks that are missing on the node. */
   private List<DevicePath> missingDisks() {
     return context.cluster().allBelow(layers.group(), node).stream()
         .flatMap(ground -> ground instanceof Below.OnDisk(var path) ? Stream.of(path) : Stream.of())
@@ -259,7 +259,7 @@ public record VgRules(VgLayers layers, NodeName node, Context context, LvmFacts 
                     + BlankDevice.advice(path)));
   }
 
-  /** Whether it is an orphan physical volume left by an interrupted step of Cairn's. */
+  /** Whether the device is an orphan physical volume left by an interrupted Cairn step. */
   private boolean isBegun(DevicePath path, String signature) {
     return signature.equals("LVM2_member")
         && LvmPaths.started(layers.name()).isOn(path, facts.node())

@@ -15,8 +15,8 @@ public final class VolumeSizes {
   private VolumeSizes() {}
 
   /**
-   * The actual size of the volume or pool, the largest among its nodes. Empty if no node has or
-   * shows it.
+   * The actual size of the volume or pool, the largest among its nodes; empty if no node reports
+   * it.
    */
   public static Optional<Size> there(Layer layer, Context context) {
     LayerName group = VgLayers.of(layer, context.cluster()).name();

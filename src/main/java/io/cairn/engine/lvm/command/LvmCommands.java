@@ -177,7 +177,7 @@ public final class LvmCommands {
             tag));
   }
 
-  /** Grows a volume, a pool's data or a thin volume to that size, online (lvextend(8)). */
+  /** Extends a volume, a pool's data or a thin volume to that size, online (lvextend(8)). */
   public static Command extend(LayerName group, String volume, Size size, List<DevicePath> on) {
     List<String> argv = words("lvextend", "--yes", "--size", bytes(size));
     if (on.size() > 1) {
@@ -278,9 +278,9 @@ public final class LvmCommands {
   }
 
   /**
-   * Takes the labels off physical volumes that say they are in a group and are in none: vgcreate(8)
-   * refuses these. It was proved just before that they were begun here. Like {@link
-   * LvmGuards#isBlankOrBegun}, it never takes a physical volume with a group name for one of them.
+   * Removes the labels of physical volumes that are marked in use but belong to no volume group,
+   * which vgcreate(8) refuses. A guard has just proved that an interrupted Cairn step created them.
+   * Like {@link LvmGuards#isBlankOrBegun}, this never matches a physical volume with a group name.
    */
   public static Command unlabelBegun(List<DevicePath> devices) {
     return Command.script(

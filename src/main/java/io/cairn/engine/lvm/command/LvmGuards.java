@@ -37,7 +37,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
         .formatted(tool, columns, Shell.quote(of), without(foreign));
   }
 
-  /** Takes all lines about these physical volumes out of {@code $said}. */
+  /** A shell fragment that removes all lines about these physical volumes from {@code $said}. */
   public static String without(Collection<String> foreign) {
     return foreign.isEmpty()
         ? ""
@@ -46,7 +46,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
             + ")\n";
   }
 
-  /** The group is Cairn's, and has no missing or duplicate device. */
+  /** The volume group is managed by Cairn, and has no missing or duplicate physical volume. */
   public Guard isOurs() {
     return Guard.that(
         group + " is managed by Cairn, and LVM sees each of its physical volumes once",
@@ -57,7 +57,10 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
             + ",*) ;; *) echo \"its tags are: ${2-}\"; exit 1 ;; esac");
   }
 
-  /** The group is Cairn's, and its only fault is inconsistent metadata between its devices. */
+  /**
+   * The volume group is managed by Cairn, and its only fault is inconsistent metadata between its
+   * physical volumes.
+   */
   public Guard isOursThoughUneven() {
     return Guard.that(
         group + " is managed by Cairn, and has no fault except inconsistent metadata",
@@ -101,7 +104,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
         ask("lvs", "lv_uuid,segtype,lv_device_open", group + "/" + volume.name())
             + "set -- $said\ncase $* in '"
             + volume.uuid()
-            // without a device LVM cannot tell whether that is open
+            // LVM cannot tell whether a volume without a device is open
             + " linear' | '"
             + volume.uuid()
             + " linear unknown') ;; *) echo \"it is $*\"; exit 1 ;; esac\n{ "
@@ -164,7 +167,10 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
         .formatted(Shell.quote(LvmCommands.onlyAt(device)), columns, Shell.quote(device.text()));
   }
 
-  /** The device holds the group, which is Cairn's, even if the node's filter hides the device. */
+  /**
+   * The device is a physical volume of the group, which is managed by Cairn. Works even if the
+   * node's filter hides the device.
+   */
   public Guard isOn(DevicePath device) {
     return Guard.that(
         device + " is a physical volume of " + group + ", which is managed by Cairn",
@@ -222,7 +228,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
             .formatted(group, volume));
   }
 
-  /** The volume is Cairn's, of that type and at least that size. */
+  /** The volume is managed by Cairn, of that type, and at least that size. */
   public Guard isMade(String volume, String type, Size size) {
     return Guard.that(
         volume + " is a " + type + " volume of " + size + ", managed by Cairn",
@@ -232,7 +238,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
             + " ] || { echo \"it has $2 bytes\"; exit 1; }");
   }
 
-  /** The volume has that size, and no other. */
+  /** The volume has exactly that size. */
   public Guard hasSize(String volume, Size size) {
     return Guard.that(
         "the size of " + volume + " is " + size,
@@ -242,7 +248,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
             + " ] || { echo \"it has $1 bytes\"; exit 1; }");
   }
 
-  /** The pool has at least that much for its metadata. */
+  /** The pool's metadata volume has at least that size. */
   public Guard hasMetadata(String pool, Size size) {
     return Guard.that(
         pool + " has " + size + " for metadata",
@@ -286,7 +292,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
             + "set -- $said\n[ \"$1\" = 0 ] || { echo \"it holds $1\"; exit 1; }");
   }
 
-  /** The volume is Cairn's and of that type. */
+  /** The volume is managed by Cairn and of that type. */
   public Guard isOurs(String volume, String type) {
     return Guard.that(
         volume + " is a " + type + " volume managed by Cairn",
@@ -338,7 +344,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
             + "[ \"$(printf '%s' \"$said\" | tr -d ' ')\" = monitored ] || { echo \"it is $said\"; exit 1; }");
   }
 
-  /** Data and metadata of the pool are at most that full, in percent. */
+  /** The pool's data and metadata usage are at most that percentage. */
   public Guard isAtMost(LayerName pool, int percent) {
     return Guard.that(
         pool + " is at most " + percent + " % full",

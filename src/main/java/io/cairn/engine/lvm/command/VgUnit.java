@@ -28,15 +28,15 @@ public final class VgUnit {
 
   /** The purpose of a unit. */
   public enum Use {
-    /** It activates the group. */
+    /** The unit activates the volume group. */
     DECLARED,
-    /** It is blocked while a layer is inserted below the group. */
+    /** The unit is blocked while a layer is inserted below the volume group. */
     HELD
   }
 
   private VgUnit() {}
 
-  /** Whether the unit file is a blocked one. */
+  /** Whether the unit file is the blocked variant. */
   public static boolean isHeld(String text) {
     return text.contains(HELD);
   }

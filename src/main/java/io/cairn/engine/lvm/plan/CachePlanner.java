@@ -38,7 +38,7 @@ import java.util.Optional;
 record CachePlanner(
     Layer.LogicalVolume volume, VgLayers layers, NodeName node, Context context, LvmFacts facts) {
 
-  /** Holds once all caches that are to be removed have released their extents. */
+  /** The condition that all caches to be removed have released their extents. */
   static Condition freed(LayerName group, NodeName node) {
     return new Condition(group + " freed of caches on " + node);
   }
@@ -72,7 +72,7 @@ record CachePlanner(
     return facts.volume(layers.name(), volume.name().text());
   }
 
-  // the volume with the cache's name is foreign, which the checks report
+  // the volume was not created by Cairn, which the checks report
   private boolean isNotOurs() {
     return observed()
         .filter(there -> !there.tags().contains(SnapshotTags.cluster(context.cluster().name())))

@@ -30,7 +30,7 @@ import java.util.Optional;
 record CacheRepair(
     Layer.LogicalVolume volume, VgLayers layers, NodeName node, Context context, LvmFacts facts) {
 
-  /** Empty where nothing is left. */
+  /** The cleanup step; empty if there are no leftover volumes. */
   Optional<Step.Builder> step() {
     Optional<Lv> plain =
         named(volume.name().text())

@@ -84,7 +84,7 @@ public record LostCacheDevice(VgLayers layers, NodeName node, Context context, L
         .toList();
   }
 
-  /** The volume whose cache, attached or not, this part belongs to. */
+  /** The declared volume whose cache, attached or not, includes this part. */
   private Optional<Layer.LogicalVolume> cached(Lv part) {
     return layers.volumes().stream()
         .filter(

@@ -76,7 +76,7 @@ final class LvPlanner {
     return ExtentAllocation.place(on, node, context);
   }
 
-  /** As in {@code on /dev/vdb, /dev/vdc}; empty if any device will do. */
+  /** The placement, as in {@code on /dev/vdb, /dev/vdc}; empty if any device will do. */
   static String where(List<DevicePath> on) {
     return on.isEmpty()
         ? ""

@@ -77,7 +77,7 @@ public final class LvmConfig {
         .checkedBy("sh", "-c", VALIDATE, "sh", ManagedFile.CANDIDATE, "lvmlocal.conf", "");
   }
 
-  /** Whether the node's file has a block of Cairn's, with any content. */
+  /** Whether the node's lvmlocal.conf has Cairn's block, with any content. */
   static boolean isWritten(NodeFacts facts) {
     return facts
         .file(LvmPaths.LOCAL)
@@ -86,7 +86,7 @@ public final class LvmConfig {
         .isPresent();
   }
 
-  /** Removes Cairn's blocks from the file; the rest stays. */
+  /** Removes Cairn's blocks from lvmlocal.conf, and keeps the rest. */
   static List<Command> remove(NodeFacts facts) {
     return Stream.of(BLOCK, SNAPSHOTS)
         .map(block -> ManagedFile.without(LvmPaths.LOCAL, block))

@@ -43,7 +43,10 @@ import java.util.Optional;
 public record VgLayerInsertion(
     VgLayers layers, NodeName node, Context context, LvmFacts facts, PendingInsertion still) {
 
-  /** Empty if the group is already on its declared device, or does not exist yet. */
+  /**
+   * The pending insertion; empty if the volume group is already on its declared device, or does not
+   * exist yet.
+   */
   public static Optional<VgLayerInsertion> of(
       Layer.VolumeGroup group, NodeName node, Context context, LvmFacts facts) {
     return context
@@ -173,7 +176,7 @@ public record VgLayerInsertion(
     return facts.segments(layers.group()).stream().mapToLong(LvmFacts.Segment::count).sum();
   }
 
-  /** Both nodes of the pair, where they answered. */
+  /** The nodes of the pair that answered the survey. */
   private List<NodeName> pair() {
     return context.cluster().nodesOf(still.below()).stream()
         .filter(each -> context.facts(each).isPresent())
@@ -282,7 +285,7 @@ public record VgLayerInsertion(
     return step.build();
   }
 
-  /** Makes the step allow LVM on that node to look for the group only on the new layer. */
+  /** Orders the step that restricts LVM's filter on that node to the new layer. */
   void letGo(Step.Builder step, NodeName on) {
     NodeName active = context.activeOn(layers.group()).getFirst();
     step.needs(
@@ -292,7 +295,7 @@ public record VgLayerInsertion(
         .provides(Condition.letGo(layers.name(), on));
   }
 
-  /** Holds once the group is active again on the same node. */
+  /** The condition that the volume group is active again on the same node. */
   Condition inUseAgain() {
     return Condition.active(layers.name(), context.activeOn(layers.group()).getFirst());
   }

@@ -106,7 +106,7 @@ public final class VgPlanner {
     return steps;
   }
 
-  /** Profiles and the unit; on every node. */
+  /** Writes the thin pool profiles and the activation unit, on every node. */
   private Optional<Step> prepare() {
     // while a layer is yet to be inserted, another step writes the unit
     String unit =

@@ -199,7 +199,7 @@ record VgRepair(VgLayers layers, NodeName node, Context context, LvmFacts facts)
     for (Lv volume : left) {
       step.guard(guards().isLeft(volume, making)).check(guards().hasNo(volume.name()));
       if (volume.tags().isEmpty()) {
-        // a volume that someone creates without a name gets such a name too
+        // LVM gives the same kind of name to any volume that is created without one
         commands.add(LvmCommands.mustBeBlank(layers.name(), volume.name()));
       }
       commands.add(LvmCommands.removeVolume(layers.name(), volume.name()));

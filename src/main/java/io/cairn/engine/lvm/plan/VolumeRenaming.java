@@ -32,7 +32,7 @@ import java.util.Optional;
  */
 public record VolumeRenaming(VgLayers layers, NodeName node, Context context, LvmFacts facts) {
 
-  /** Empty if nothing is renamed. */
+  /** The rename steps; empty if nothing is renamed. */
   List<Step> steps() {
     List<Step> steps = new ArrayList<>();
     for (Layer layer : layers.all()) {

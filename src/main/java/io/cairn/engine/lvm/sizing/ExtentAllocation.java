@@ -34,7 +34,7 @@ public record ExtentAllocation(
     needs = List.copyOf(needs);
   }
 
-  /** Empty where the size of a physical volume is not known yet. */
+  /** The allocation; empty if the size of a physical volume is not known yet. */
   public static Optional<ExtentAllocation> of(
       VgLayers layers, NodeName node, Context context, LvmFacts facts) {
     return context
@@ -159,7 +159,7 @@ public record ExtentAllocation(
     return missing().equals(Extents.NONE) && crowded().isEmpty();
   }
 
-  /** Describes each set of devices that has to hold more than it can. */
+  /** Describes each set of physical volumes that is too small for the volumes pinned to it. */
   public List<String> crowded() {
     Set<List<DevicePath>> places = new LinkedHashSet<>();
     needs.stream().map(SpaceDemand::on).filter(on -> !on.isEmpty()).forEach(places::add);
@@ -186,7 +186,7 @@ public record ExtentAllocation(
     return needs.stream().map(SpaceDemand::term).collect(Collectors.joining(" + "));
   }
 
-  /** As in {@code 2560 for data + 3 for the spare of metadata = 2563 extents (10 GiB)}. */
+  /** The sum, as in {@code 2560 for data + 3 for the metadata spare = 2563 extents ...}. */
   public String sum() {
     return sum(needs) + " = " + needed() + " of " + capacity.total() + " in " + group;
   }

@@ -39,7 +39,7 @@ public record PoolExtensionPvs(LayerName group, LayerName pool, LvmFacts facts) 
     return facts.volume(group, pool + "_tdata");
   }
 
-  /** Whether LVM reports the pool as kept on its devices. */
+  /** Whether the pool's data has the cling policy; true if LVM does not report that volume. */
   public boolean isKept() {
     return data().filter(data -> !data.clings()).isEmpty();
   }

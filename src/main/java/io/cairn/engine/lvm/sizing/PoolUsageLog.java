@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param now the node's clock at the survey, in seconds since 1970
  */
 public record PoolUsageLog(long now, List<Sample> samples) {
-  /** The usage from which a pool gets a warning. */
+  /** The usage, in percent, at which a pool gets a warning. */
   public static final int WARNING_PERCENT = 80;
 
   public static final String PROBE = "lvm:fill";

@@ -61,7 +61,8 @@ public record SectorSizes(Layer.VolumeGroup group, NodeName node, Context contex
   }
 
   /**
-   * As the node reports it; for a device yet to be created, the largest below it, as in the kernel.
+   * The sector size that the node reports. A device yet to be created gets the largest of its lower
+   * devices, as in the kernel.
    */
   private Optional<Size> of(Ground ground) {
     Optional<Size> there = hasDevice(ground) ? shown(ground) : Optional.empty();

@@ -15,7 +15,7 @@ record SpaceDemand(String what, Extents extents, List<DevicePath> on) {
     on = List.copyOf(on);
   }
 
-  /** As in {@code 2560 for cachedlv}. */
+  /** The demand as a term of a sum, as in {@code 2560 for cachedlv}. */
   String term() {
     return extents.count() + " for " + what;
   }

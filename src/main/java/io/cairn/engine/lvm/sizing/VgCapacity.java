@@ -153,7 +153,7 @@ public record VgCapacity(
     return pv.start().orElseGet(() -> dataStart(ground, node, context));
   }
 
-  /** Whether the physical volume is on that device, by whatever name. */
+  /** Whether the physical volume is on that device, under any of its paths. */
   public static boolean isAt(Pv pv, DevicePath device, NodeFacts node) {
     return pv.path().equals(device.text())
         || (DevicePath.isValid(pv.path())
@@ -188,7 +188,7 @@ public record VgCapacity(
                 List.of()));
   }
 
-  /** The names of everything that Cairn makes in the group. */
+  /** The names of all volumes that Cairn creates in the volume group. */
   static Set<String> names(VgLayers layers) {
     Set<String> names =
         layers.all().stream().map(layer -> layer.name().text()).collect(Collectors.toSet());

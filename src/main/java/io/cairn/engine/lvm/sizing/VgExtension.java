@@ -23,7 +23,7 @@ public record VgExtension(List<Below.Ground> grounds) {
     grounds = List.copyOf(grounds);
   }
 
-  /** Empty if no device is to be added, or that is unknown. */
+  /** The extension; empty if no device is to be added, or that is unknown. */
   public static Optional<VgExtension> of(
       VgLayers layers, NodeName node, Context context, LvmFacts facts) {
     Optional<Vg> group =
@@ -38,7 +38,7 @@ public record VgExtension(List<Below.Ground> grounds) {
                 pv ->
                     context.devicesBelow(layers.group(), node).stream()
                         .noneMatch(device -> VgCapacity.isAt(pv, device, facts.node())));
-    // a group on a resource is the same on all nodes, and grows with the resource
+    // a volume group on a DRBD resource is the same on all nodes, and grows with the resource
     if (group.isEmpty() || layers.isReplicated() || members.isEmpty() || isElsewhere) {
       return Optional.empty();
     }

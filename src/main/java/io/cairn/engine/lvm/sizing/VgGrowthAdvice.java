@@ -13,12 +13,12 @@ import java.util.Optional;
 public record VgGrowthAdvice(VgLayers layers) {
   private static final long GIBIBYTE = 1L << 30;
 
-  /** The nearest layer below the group whose size decides how large the group is. */
+  /** The nearest lower layer whose size determines the size of the volume group. */
   Optional<Layer> below() {
     return below(layers.group(), layers.cluster());
   }
 
-  /** The same, starting at that layer. */
+  /** Like {@link #below()}, starting at that layer. */
   public static Optional<Layer> below(Layer layer, Cluster cluster) {
     return cluster.lowerLayers(layer).stream()
         .findFirst()

@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 public record AttachedCache(Lv volume, String pool, CacheGeometry shape) {
 
-  /** Empty where the volume has none. */
+  /** The volume's cache; empty if it has none. */
   public static Optional<AttachedCache> of(Lv volume, LvmFacts facts) {
     return switch (volume.type()) {
       case "cache" -> of(volume, Cache.Kind.DM_CACHE, facts);
@@ -81,7 +81,7 @@ public record AttachedCache(Lv volume, String pool, CacheGeometry shape) {
     };
   }
 
-  /** As in {@code cache writeback}. */
+  /** The cache type and mode, as in {@code cache writeback}. */
   public String inWords() {
     return switch (shape.kind()) {
       case DM_CACHE -> "cache " + volume.cache().map(Lv.CacheUse::mode).orElse("of unknown mode");
@@ -94,7 +94,7 @@ public record AttachedCache(Lv volume, String pool, CacheGeometry shape) {
     return nameBeforeAttach(volume.name().text());
   }
 
-  /** The same, by the volume's name. */
+  /** The name of a cache until it is attached, given the name of its volume. */
   public static String nameBeforeAttach(String volume) {
     return volume + "+cache";
   }

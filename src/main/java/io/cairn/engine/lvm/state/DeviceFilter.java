@@ -18,7 +18,7 @@ public record DeviceFilter(List<FilterPattern> patterns) {
     patterns = List.copyOf(patterns);
   }
 
-  /** Reads the patterns; empty where LVM would refuse one of them. */
+  /** Parses the patterns; empty if LVM would reject one of them. */
   static Optional<DeviceFilter> parse(List<String> texts) {
     List<FilterPattern> patterns = new ArrayList<>();
     for (String text : texts) {
@@ -51,7 +51,7 @@ public record DeviceFilter(List<FilterPattern> patterns) {
     return patterns.stream().map(FilterPattern::text).toList();
   }
 
-  /** As a value of lvm.conf(5), a pattern a line. */
+  /** The filter as a value for lvm.conf(5), one pattern per line. */
   public String text() {
     StringBuilder text = new StringBuilder("[\n");
     for (FilterPattern pattern : patterns) {

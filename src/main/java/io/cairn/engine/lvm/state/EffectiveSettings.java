@@ -19,7 +19,7 @@ public record EffectiveSettings(Map<String, String> values) {
     values = Map.copyOf(values);
   }
 
-  /** Reads lines as {@code scan_lvs=0}; missing where LVM does not know any of them. */
+  /** Parses lines such as {@code scan_lvs=0}; unknown if LVM printed no setting. */
   static Seen<EffectiveSettings> parse(Reply reply) {
     Map<String, String> values = new HashMap<>();
     for (String line : reply.out().lines().toList()) {
@@ -50,7 +50,7 @@ public record EffectiveSettings(Map<String, String> values) {
     return strings(values.getOrDefault(name, ""));
   }
 
-  /** The filter of that name; empty where LVM would refuse it. */
+  /** The filter of that name; empty if LVM would reject it. */
   public Optional<DeviceFilter> filter(String name) {
     return DeviceFilter.parse(patterns(name));
   }

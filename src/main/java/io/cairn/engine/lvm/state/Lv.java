@@ -83,12 +83,12 @@ public record Lv(
       long readMisses,
       long writeHits,
       long writeMisses) {
-    /** Reads that the cache answered, 0 to 100; empty where nothing was read. */
+    /** The read hit rate, in percent; empty if there were no reads. */
     public Optional<Long> readHitPercent() {
       return percent(readHits, readMisses);
     }
 
-    /** Writes that went to cached blocks, 0 to 100; empty where nothing was written. */
+    /** The write hit rate, in percent; empty if there were no writes. */
     public Optional<Long> writeHitPercent() {
       return percent(writeHits, writeMisses);
     }
@@ -149,12 +149,15 @@ public record Lv(
     return name.equals(former.was().text()) ? former.name().text() : name;
   }
 
-  /** Whether it has the allocation policy cling (third character). */
+  /** Whether the volume has the cling allocation policy (third character of the attributes). */
   public boolean clings() {
     return attributes.length() > 2 && "lL".indexOf(attributes.charAt(2)) >= 0;
   }
 
-  /** Whether it is a snapshot that overflowed and is invalid (lvs(8), fifth character). */
+  /**
+   * Whether the volume is a snapshot that overflowed and is invalid (lvs(8), fifth character of the
+   * attributes).
+   */
   public boolean isLost() {
     return attributes.length() > 4 && "IS".indexOf(attributes.charAt(4)) >= 0;
   }
@@ -164,7 +167,7 @@ public record Lv(
     return attributes.length() > 4 && attributes.charAt(4) == 'a';
   }
 
-  /** Whether it occupies extents directly; an internal volume does, its owner does not. */
+  /** Whether the volume occupies extents directly; an internal volume does, its owner does not. */
   public boolean occupiesExtents() {
     return devices.stream().anyMatch(device -> device.startsWith("/") || device.startsWith("["));
   }

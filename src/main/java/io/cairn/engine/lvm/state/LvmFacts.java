@@ -147,7 +147,7 @@ public record LvmFacts(
         : group(group).map(Vg::free);
   }
 
-  /** All volumes of the group, internal ones too. */
+  /** All volumes of the volume group, including internal ones. */
   public List<Lv> volumes(LayerName group) {
     return volumes.found().stream()
         .flatMap(List::stream)
@@ -159,7 +159,7 @@ public record LvmFacts(
     return volumes(group).stream().filter(volume -> volume.name().equals(name)).findFirst();
   }
 
-  /** The thick snapshots of the volume, whoever took them. */
+  /** The thick snapshots of the volume, including those not taken by Cairn. */
   public List<String> thickSnapshots(LayerName group, Lv of) {
     return volumes(group).stream()
         .filter(each -> each.origin().equals(Optional.of(of.name())))
@@ -176,7 +176,7 @@ public record LvmFacts(
         .toList();
   }
 
-  /** Physical volumes that are seen twice, in groups that the file does not declare. */
+  /** The UUIDs of duplicate physical volumes in undeclared volume groups. */
   public Set<String> foreignDuplicates(List<Layer.VolumeGroup> groups) {
     Set<String> declared =
         groups.stream().map(group -> group.name().text()).collect(Collectors.toSet());
@@ -211,7 +211,7 @@ public record LvmFacts(
         Pattern.compile(
             "^segment (\\S+) +(\\d+) +(\\d+) +\\[?([^\\s\\]]+)]? *$", Pattern.MULTILINE);
 
-    // free ones have no third column
+    // free segments have no volume name, and do not match
     private static Stream<Segment> parse(LayerName group, String text) {
       return LINE.matcher(text)
           .results()
@@ -270,7 +270,7 @@ public record LvmFacts(
         && settings.found().filter(s -> s.isOn("use_devicesfile")).isPresent();
   }
 
-  /** Whether the initramfs was made before the configuration was last written. */
+  /** Whether the initramfs is older than the last change to lvmlocal.conf. */
   public boolean hasOlderInitramfs() {
     return says("initramfs older");
   }

@@ -11,7 +11,7 @@ public final class LvmPaths {
 
   private LvmPaths() {}
 
-  /** The profile of a pool (lvm.conf(5), "profiles"): it is named in the pool's metadata. */
+  /** The path of a pool's profile (lvm.conf(5), "profiles"), which the pool's metadata names. */
   public static String profile(LayerName pool) {
     return PROFILES + "/" + profileName(pool) + ".profile";
   }
@@ -21,8 +21,9 @@ public final class LvmPaths {
   }
 
   /**
-   * The marker that lists the devices proved blank for a group. It exists from before the first
-   * physical volume until the group is created; only with it is an orphan physical volume Cairn's.
+   * The marker that lists the devices proved blank for a volume group. It exists from before the
+   * first physical volume is created until the group exists. Only an orphan physical volume listed
+   * in it counts as created by Cairn.
    */
   public static CreationMarker started(LayerName group) {
     return new CreationMarker("/var/lib/cairn/lvm/" + group + ".started");

@@ -22,7 +22,7 @@ final class LvmReport {
 
   private LvmReport() {}
 
-  /** Every physical volume; devices that are none are left out. */
+  /** All physical volumes; other devices in the report are omitted. */
   static Seen<List<Pv>> physicalVolumes(Reply reply) {
     return rows(reply, "pv")
         .map(
@@ -107,7 +107,7 @@ final class LvmReport {
         row.set("vg_tags"),
         Math.toIntExact(row.number("vg_missing_pv_count")),
         Math.toIntExact(row.number("vg_mda_count")),
-        // "enabled", or nothing
+        // "enabled", or empty
         row.text("vg_autoactivation").isEmpty()
             ? Vg.Activation.WHEN_TOLD
             : Vg.Activation.BY_ITSELF);
@@ -148,7 +148,7 @@ final class LvmReport {
         segments.stream().flatMap(segment -> segment.devices().stream()).distinct().toList());
   }
 
-  /** The name without the brackets of an internal one. */
+  /** The name without the brackets that mark an internal volume. */
   private static String bare(String name) {
     return name.replaceAll("[\\[\\]]", "");
   }

@@ -26,7 +26,7 @@ public sealed interface LvmWarning {
    */
   record MissingDevice(String text, Optional<String> group) implements LvmWarning {}
 
-  /** A volume runs on another device than LVM would take ("Device mismatch detected"). */
+  /** A volume is active on another device than LVM would use ("Device mismatch detected"). */
   record Mismatch(String text) implements LvmWarning {}
 
   /** A device could not be read. */
@@ -40,7 +40,7 @@ public sealed interface LvmWarning {
    */
   record Uneven(String text, Optional<String> group) implements LvmWarning {}
 
-  /** Anything else. */
+  /** Any other warning. */
   record Other(String text) implements LvmWarning {}
 
   Pattern DUPLICATE =

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  */
 public record PoolAutoextend(Layer.ThinPool pool, Lv volume) {
 
-  /** Data or metadata, whichever is fuller, in percent. */
+  /** The usage of data or metadata, whichever is higher, in percent. */
   private double fill() {
     return Stream.of(volume.fill().data(), volume.fill().metadata())
         .flatMap(Optional::stream)

@@ -24,7 +24,7 @@ public record Pv(
   /** The presence of the device. */
   public enum Presence {
     ONCE,
-    /** The same volume is seen on another device, too. */
+    /** The same physical volume is also seen on another device. */
     DUPLICATE,
     MISSING
   }

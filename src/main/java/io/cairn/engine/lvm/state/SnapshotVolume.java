@@ -10,7 +10,7 @@ import io.cairn.graph.NodeName;
 import java.util.List;
 import java.util.Optional;
 
-/** A volume that is a snapshot of Cairn's. */
+/** A logical volume that is a snapshot managed by Cairn. */
 public record SnapshotVolume(Lv volume, SnapshotName name) {
   /** The prefix of the tag that names a snapshot's schedule. */
   public static final String SCHEDULE_TAG = "cairn-schedule:";
@@ -37,8 +37,8 @@ public record SnapshotVolume(Lv volume, SnapshotName name) {
   }
 
   /**
-   * The volumes that are named like snapshots of this volume but are none. The cluster file allows
-   * no such pair, but one of the two may have been removed from it.
+   * The volumes that are named like snapshots of this volume but are not snapshots. The cluster
+   * file allows no such pair of names, but one of the two may have been removed from it.
    */
   public static List<String> namedLike(LayerName volume, VgLayers layers, LvmFacts facts) {
     return facts.volumes(layers.name()).stream()
@@ -48,12 +48,12 @@ public record SnapshotVolume(Lv volume, SnapshotName name) {
         .toList();
   }
 
-  /** When it was taken; empty where its tags do not say. */
+  /** The time when the snapshot was taken; empty if no tag records it. */
   public String taken() {
     return tag(SnapshotTags.TAKEN).orElse("");
   }
 
-  /** The period of its schedule. */
+  /** The period of the snapshot's schedule. */
   public Optional<String> schedule() {
     return tag(SCHEDULE_TAG);
   }
@@ -80,7 +80,7 @@ public record SnapshotVolume(Lv volume, SnapshotName name) {
             volume.isLost() ? Snapshot.Validity.LOST : Snapshot.Validity.GOOD));
   }
 
-  /** Whether the node took it automatically before a resync. */
+  /** Whether the node took the snapshot automatically before a resync. */
   public boolean isFromBeforeResync() {
     return name.equals(SnapshotTags.BEFORE_RESYNC) && volume.tags().contains(SnapshotTags.RESYNC);
   }

@@ -19,7 +19,7 @@ public record VgLayers(Layer.VolumeGroup group, Cluster cluster, Optional<NodeNa
     this(group, cluster, Optional.empty());
   }
 
-  /** Without the volumes that are declared for other nodes of the group only. */
+  /** These layers without the volumes that are declared only for other nodes. */
   public VgLayers at(NodeName there) {
     return new VgLayers(group, cluster, Optional.of(there));
   }
@@ -62,7 +62,7 @@ public record VgLayers(Layer.VolumeGroup group, Cluster cluster, Optional<NodeNa
     return over(group, Layer.ThinPool.class);
   }
 
-  /** The thin volumes of all its pools. */
+  /** The thin volumes of all pools in the volume group. */
   public List<Layer.ThinVolume> thinVolumes() {
     return pools().stream().flatMap(pool -> thinVolumes(pool).stream()).toList();
   }
