@@ -279,7 +279,9 @@ public final class DrbdEngine implements Activatable, BlockProvider, BlockConsum
     return new DrbdOperations(view(resource, context), context).isOutdated(node);
   }
 
-  /** Whether it is primary there, with its I/O suspended until the lost peer is fenced. */
+  /**
+   * Whether the resource is primary on the node, with I/O suspended until the lost peer is fenced.
+   */
   public boolean awaitsFencing(Layer.Drbd resource, NodeName node, Context context) {
     ResourceView view = view(resource, context);
     return view.on(node).filter(new ReplicaRules(view, context)::awaitsFencing).isPresent();

@@ -37,7 +37,8 @@ record BackingDiskRules(ResourceView view, Context context) {
   }
 
   /**
-   * The resource was in use, but neither disk holds it: the disks were swapped or the data is lost.
+   * The resource was active before, but no disk has a replica: the disks were swapped or the data
+   * is lost.
    */
   private Optional<Finding> noneLeft() {
     boolean isBlank =

@@ -92,7 +92,7 @@ public final class DeclaredResourceRules {
             "Give each node an address, as in node1: { ssh: ..., address: 10.0.254.1 }");
   }
 
-  /** The guarantee that the replication protocol sacrifices; empty if there is none. */
+  /** The warning for a protocol that can lose the last writes; empty for protocol C. */
   static Optional<Finding> protocol(Layer.Drbd resource) {
     Protocol protocol = resource.options().protocol().weakest();
     return protocol == Protocol.C

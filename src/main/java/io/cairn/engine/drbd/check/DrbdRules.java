@@ -70,7 +70,7 @@ public final class DrbdRules {
         .toList();
   }
 
-  /** All findings of the resource; the planner asks for them again. */
+  /** All findings of the resource; cached, because the planner asks for them again. */
   public static List<Finding> resource(ResourceView view, Context context) {
     return context
         .derived()

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class StackedResourceRules {
   private StackedResourceRules() {}
 
-  /** The backing devices grow only while all three replicas can follow. */
+  /** The backing devices may grow only while all three replicas are connected. */
   static Optional<Finding> growth(ResourceView view, Context context) {
     DrbdGrowth growth = new DrbdGrowth(view, context);
     if (!DeclaredResources.isPartOfStack(view.declared(), context)

@@ -40,7 +40,10 @@ final class UndeclaredStackedResource {
     return Optional.empty();
   }
 
-  /** Whether it is the disk of that node: the file names the disks of other nodes too. */
+  /**
+   * Whether the device is the backing disk on that node; the file also names the disks of other
+   * nodes.
+   */
   private static boolean isDisk(String device, ResourceView.OnNode on, ResourceFile file) {
     return Pattern.compile(
             "\\bon\\s+%s\\s*\\{[^}]*\\bdisk\\s+%s\\s*;"

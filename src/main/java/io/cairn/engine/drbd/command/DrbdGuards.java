@@ -29,7 +29,7 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
         "[ \"$(drbdadm sh-dev %s)\" = %s ]".formatted(resource, slot.device()));
   }
 
-  /** The backing disk that drbdadm would write to is this one, after resolving links. */
+  /** The backing disk that drbdadm would write to is the given disk, after resolving links. */
   public Guard isBackedBy(DevicePath disk) {
     return Guard.that(
         disk + " is the disk of " + resource,
@@ -87,7 +87,7 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
     return inState("both replicas are up to date", "'cs:Connected '*' ds:UpToDate/UpToDate '*");
   }
 
-  /** Connected, and the peer is secondary. */
+  /** The peer is connected and secondary. */
   public Guard isPeerSecondary() {
     return inState("the peer is connected and secondary", "*' ro:'*/Secondary' ds:'*");
   }
@@ -138,7 +138,7 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
             .formatted(lastVerify(), slot.minor()));
   }
 
-  /** The verification found no differing block, not even one that was resynced since. */
+  /** The verification found no out-of-sync block, including blocks that were resynced since. */
   public Guard hasNoDifference() {
     return Guard.that(
         "no block differs",
@@ -167,7 +167,7 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
         .formatted(slot.minor());
   }
 
-  /** No peer answers. */
+  /** The peer is not connected. */
   public Guard isAlone() {
     return inState("the peer does not answer", "*' ro:'*/Unknown' ds:'*");
   }
@@ -180,7 +180,7 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
     return inState("the resource is secondary here", "*' ro:Secondary/'*");
   }
 
-  /** Secondary, or not up at all. */
+  /** The resource is secondary or down. */
   public Guard isNotPrimary() {
     return Guard.that(
         "the resource is not primary here",

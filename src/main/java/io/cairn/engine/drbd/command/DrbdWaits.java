@@ -30,8 +30,9 @@ public record DrbdWaits(LayerName resource, int minor) {
   }
 
   /**
-   * A fence-peer handler that still runs resumes the I/O, and records the peer as outdated. After
-   * the handler has failed, only resume-io does (drbd_nl.c, conn_try_outdate_peer).
+   * Waits until I/O resumes. A fence-peer handler that is still running resumes I/O and records the
+   * peer as outdated. If the handler has failed, only resume-io resumes it (drbd_nl.c,
+   * conn_try_outdate_peer).
    */
   public Command resumption(LayerName resource) {
     return Command.script(
@@ -44,7 +45,7 @@ public record DrbdWaits(LayerName resource, int minor) {
             .formatted(minor, resource));
   }
 
-  /** Waits until the peer no longer answers, at most a minute. */
+  /** Waits up to a minute until DRBD has detected the loss of the peer. */
   public Command loss() {
     return Command.script(
         """

@@ -101,7 +101,9 @@ public record BackingDiskRename(ResourceView view, Context context) {
         .toList();
   }
 
-  /** Completes the step that brings the resource up there. */
+  /**
+   * Completes the step that brings the resource up on that node, so that it reattaches the disk.
+   */
   Step attach(ResourceView.OnNode on, Step.Builder up) {
     return up.mark(PlanSymbol.CHANGE)
         .guard(view.guards().isTheOneMeant())

@@ -63,7 +63,7 @@ public record DrbdGrowth(ResourceView view, Context context) {
         : Optional.empty();
   }
 
-  /** Whether the disk there is declared larger than it is. */
+  /** Whether the backing disk on that node is declared larger than its current size. */
   public boolean isDiskToGrow(NodeName node) {
     Below.Ground ground = context.cluster().below(view.declared(), node);
     Optional<Size> now = context.size(ground, node);
@@ -75,8 +75,8 @@ public record DrbdGrowth(ResourceView view, Context context) {
   }
 
   /**
-   * The final size. A resize is needed for a larger disk even without a gain, and when a marker
-   * records a growth that DRBD may not have seen.
+   * The size to resize to; empty if no resize is needed. A larger disk needs one even without a
+   * gain, and so does a marker that records a growth that DRBD may not have seen.
    */
   private Optional<Size> target() {
     boolean isToBeTold =

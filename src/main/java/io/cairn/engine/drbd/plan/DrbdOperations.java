@@ -116,7 +116,10 @@ public record DrbdOperations(ResourceView view, Context context) {
     return steps;
   }
 
-  /** The other node of the pair has the stacked resource, so nothing connects here. */
+  /**
+   * Removes a stale holder marker on the pair's idle node. The stacked resource is up on the other
+   * node, so there is nothing to reconnect.
+   */
   private List<Step> forget(NodeName node) {
     Optional<NodeName> primary =
         view.seen().stream()
@@ -183,7 +186,7 @@ public record DrbdOperations(ResourceView view, Context context) {
     return steps;
   }
 
-  /** Down on every node that answers, and kept down until {@link #allowUp}. */
+  /** Takes the resource down on every reachable node, and keeps it down until {@link #allowUp}. */
   public List<Step> takeDown(SnapshotName until) {
     return view.everywhere().stream().map(on -> down(on.node(), until)).toList();
   }

@@ -141,7 +141,7 @@ public final class DrbdPlanner {
             "Bring the resource up"
                 + here.map(one -> ", for the resync from " + one.from().node()).orElse(""),
             here.map(ReplicaRebuild::why).orElse("the resource is down" + on.facts().whatFailed()));
-    // with new metadata it can only become the sync target
+    // with new metadata the replica can only become the sync target
     here.ifPresent(_ -> step.guard(view.guards().isJustCreated()));
     return step.runs(DrbdCommands.bringUp(view.name(), on.facts().failedNetwork()))
         .check(view.guards().isUp())

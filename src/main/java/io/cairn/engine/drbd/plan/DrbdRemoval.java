@@ -43,7 +43,7 @@ public final class DrbdRemoval {
       }
       boolean isOurs = view.file(on.node()).filter(ResourceFile::isOurs).isPresent();
       boolean hasReplica = isOurs && view.seen().contains(on) && hasMetadata(on);
-      // it can be up without its disk
+      // a resource can be up without its backing disk
       if (hasReplica || (isOurs && on.minor().isPresent())) {
         steps.add(down(on.node()));
       }

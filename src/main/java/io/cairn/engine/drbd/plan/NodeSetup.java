@@ -28,7 +28,7 @@ import java.util.Optional;
 public record NodeSetup(NodeName node, DrbdFacts facts, Cluster cluster) {
   private static final ManagedFile MODULES = ManagedFile.whole(DrbdPaths.MODULES, "drbd\n");
 
-  /** Holds when the node is set up. */
+  /** The condition that the node is set up. */
   static Condition done(NodeName node) {
     return Condition.node("drbd", node);
   }
@@ -72,7 +72,9 @@ public record NodeSetup(NodeName node, DrbdFacts facts, Cluster cluster) {
                 .build());
   }
 
-  /** Holds once Pacemaker no longer manages the node, so that its settings may be removed. */
+  /**
+   * The condition that Pacemaker no longer manages the node, so that its settings may be removed.
+   */
   static Condition personDecides(NodeName node) {
     return new Condition("a person decides on " + node);
   }

@@ -46,7 +46,7 @@ public final class PrimaryPlacement {
     return switch (primaries.size()) {
       case 0 -> promotion();
       case 1 -> repairRoleState(primaries.getFirst());
-      // two primaries are a finding, which no plan may resolve
+      // two primaries are reported as a finding; no plan may resolve that
       default -> List.of();
     };
   }

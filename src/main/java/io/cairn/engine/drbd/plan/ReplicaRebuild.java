@@ -29,7 +29,7 @@ import java.util.Optional;
  */
 public record ReplicaRebuild(ResourceView view, ResourceView.OnNode from, ResourceView.OnNode to) {
 
-  /** Empty if there are two replicas or none, or if one is unknown. */
+  /** The rebuild; empty if there are two replicas or none, or if the state of one is unknown. */
   public static Optional<ReplicaRebuild> of(ResourceView view) {
     if (!view.isWhole()) {
       return Optional.empty();
@@ -70,7 +70,7 @@ public record ReplicaRebuild(ResourceView view, ResourceView.OnNode from, Resour
     return view.file(to.node()).isEmpty();
   }
 
-  /** As in {@code node2 is new}. */
+  /** The reason for the rebuild, as in {@code node2 is new}. */
   String why() {
     return isNodeNew() ? to.node() + " is new" : "the disk of " + to.node() + " is new";
   }

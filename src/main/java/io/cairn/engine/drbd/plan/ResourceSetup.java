@@ -146,7 +146,9 @@ final class ResourceSetup {
         : DrbdConfig.Resync.WHOLE;
   }
 
-  /** The nodes that have the same file: both, or this one alone where one end is a pair. */
+  /**
+   * The nodes that share the same resource file: both, or only this node if one endpoint is a pair.
+   */
   private List<NodeName> readers(NodeName node) {
     return view.near().isPresent() ? List.of(node) : view.nodes();
   }

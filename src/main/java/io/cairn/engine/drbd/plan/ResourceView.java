@@ -56,7 +56,7 @@ public record ResourceView(
   /**
    * The resource on one node.
    *
-   * @param minor as the kernel shows it; empty where it is down
+   * @param minor the kernel's state of the device; empty if the resource is down
    */
   public record OnNode(
       NodeName node, DrbdFacts facts, ResourceFacts known, Optional<ProcDrbd.Minor> minor) {
@@ -170,7 +170,7 @@ public record ResourceView(
     return StackedResourceInsertion.isPending(view, lower) ? view.withoutNearEnd() : view;
   }
 
-  /** The view with nothing on the pair: the resource is created there when it is inserted. */
+  /** The view with the resource absent on the pair, where the insertion will create it. */
   private ResourceView withoutNearEnd() {
     List<OnNode> ends = new ArrayList<>();
     for (OnNode on : seen) {
@@ -259,7 +259,7 @@ public record ResourceView(
     return on.minor().isPresent() && on.known().isActive(DrbdPaths.upUnit(name()));
   }
 
-  /** The other of its two nodes. */
+  /** The peer of that node. */
   public NodeName peerOf(NodeName node) {
     return nodes.stream().filter(one -> !one.equals(node)).findFirst().orElse(node);
   }
@@ -272,7 +272,7 @@ public record ResourceView(
     return new DrbdGuards(name(), slot);
   }
 
-  /** The file that describes it on that node. */
+  /** The resource file on that node. */
   public Optional<ResourceFile> file(NodeName node) {
     return everywhere().stream()
         .filter(one -> one.node().equals(node))

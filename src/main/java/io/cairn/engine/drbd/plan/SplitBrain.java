@@ -63,7 +63,7 @@ public record SplitBrain(LayerName resource, Past past, List<Side> sides) {
       roles = List.copyOf(roles);
     }
 
-    /** Since when it is primary, or when it last became secondary. */
+    /** The node's last promotion or demotion, with its time. */
     public Optional<String> lastRoleChange() {
       return roles.isEmpty() ? Optional.empty() : Optional.of(roles.getLast());
     }

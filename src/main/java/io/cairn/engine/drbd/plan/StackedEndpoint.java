@@ -21,7 +21,7 @@ import java.util.List;
  */
 public record StackedEndpoint(ResourceView view, NodeName node, LayerName lower) {
 
-  /** After the lower resource became primary here, the upper one comes up here. */
+  /** The steps that promote the lower resource, then bring the stacked one up on this node. */
   public List<Step> started(List<Step> promoteLower) {
     List<Step> steps = new ArrayList<>(promoteLower);
     steps.add(bringUp());
@@ -31,7 +31,7 @@ public record StackedEndpoint(ResourceView view, NodeName node, LayerName lower)
     return List.copyOf(steps);
   }
 
-  /** Before the lower resource becomes secondary here, the upper one goes down. */
+  /** The steps that take the stacked resource down, then demote the lower one. */
   public List<Step> stopped(Step demoteLower) {
     return List.of(takeDown(), demoteLower);
   }

@@ -50,17 +50,17 @@ public record DrbdFacts(NodeFacts node) {
     };
   }
 
-  /** The configured device of that number, as the module shows it. */
+  /** The configured device with that minor, as the module reports it. */
   public Optional<ProcDrbd.Minor> minor(int number) {
     return proc().found().flatMap(proc -> proc.minor(number));
   }
 
-  /** The version of the module, loaded or not; empty where there is none. */
+  /** The version of the module, loaded or not; empty if it is not installed. */
   public Optional<String> moduleVersion() {
     return value("module");
   }
 
-  /** The version of drbd-utils; empty where they are not installed. */
+  /** The version of drbd-utils; empty if it is not installed. */
   public Optional<String> utilsVersion() {
     return value("utils");
   }
@@ -98,7 +98,10 @@ public record DrbdFacts(NodeFacts node) {
         .toList();
   }
 
-  /** As in {@code : networking.service has failed}; empty where none has. */
+  /**
+   * A message suffix such as {@code : networking.service has failed}; empty if no network service
+   * has failed.
+   */
   public String whatFailed() {
     List<String> failed = failedNetwork();
     return failed.isEmpty() ? "" : ": " + String.join(" and ", failed) + " has failed";

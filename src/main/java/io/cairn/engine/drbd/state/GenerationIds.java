@@ -102,7 +102,7 @@ public record GenerationIds(
     return (one & ~1L) == (other & ~1L);
   }
 
-  /** The generation as DRBD writes it. */
+  /** The current generation in DRBD's notation. */
   public String currentText() {
     return String.format("%016X", current & ~1L);
   }

@@ -19,8 +19,8 @@ public final class KernelLog {
   private KernelLog() {}
 
   /**
-   * Shell that prints the last lines about a resource. No {@code --lines}: with {@code --grep} it
-   * reverses the order in some versions (journalctl(1)).
+   * A shell command that prints the last log lines about a resource. No {@code --lines}: with
+   * {@code --grep} it reverses the order in some versions (journalctl(1)).
    */
   public static String last(LayerName resource, int minor) {
     return "journalctl --dmesg --no-pager --quiet --output=short-iso --grep='drbd(%d| %s): ' | tail -n 8"

@@ -41,7 +41,7 @@ public record LastContact(String at, Duration ago) {
             .formatted(resource, KernelLog.LOSS));
   }
 
-  /** Reads the answer; empty where the log did not say. */
+  /** Parses the reply; empty if the log has no lost connection. */
   public static Optional<LastContact> parse(Reply reply) {
     Matcher answer = ANSWER.matcher(reply.out().strip());
     return answer.matches()

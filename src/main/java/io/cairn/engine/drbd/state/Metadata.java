@@ -13,13 +13,13 @@ public sealed interface Metadata {
     return new Size(Math.max(0, sectors - Math.ceilDiv(sectors, 1L << 18) * 8 - 72) * 512);
   }
 
-  /** None: the disk was never part of a resource. */
+  /** No metadata: the disk was never part of a resource. */
   record None() implements Metadata {}
 
-  /** Created, and never used. */
+  /** The metadata was created, but never used. */
   record JustCreated() implements Metadata {}
 
-  /** Used: it has a data generation. */
+  /** The metadata was used, and has a data generation. */
   record Used(GenerationIds ids) implements Metadata {}
 
   /** Unreadable for now, because the backing layer is not active on the node. */
@@ -40,9 +40,9 @@ public sealed interface Metadata {
    */
   record ToPutIn(Metadata seen) implements Metadata {}
 
-  /** It could not be read. */
+  /** The metadata could not be read. */
   record Unknown(String why) implements Metadata {}
 
-  /** Readable, but only for DRBD 9, which keeps it in another format (drbdmeta-9.0(8)). */
+  /** Metadata in the format of DRBD 9, which only that version can use (drbdmeta-9.0(8)). */
   Metadata OF_NINE = new Unknown("metadata of DRBD 9");
 }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * declared or foreign resource uses on any of its nodes.
  */
 public record MinorPortAllocation(Map<LayerName, Slot> slots) {
-  /** The port that LINBIT's guides begin with. */
+  /** The first port used in LINBIT's guides. */
   static final int FIRST_PORT = 7788;
 
   public MinorPortAllocation {

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 /**
  * The content of {@code /proc/drbd} with the 8.4 module.
  *
- * @param version of the module, as in {@code 8.4.11}; empty where the text does not say
- * @param minors the configured devices; one that is {@code Unconfigured} is left out
+ * @param version the module's version, as in {@code 8.4.11}; empty if the text has none
+ * @param minors the configured devices; {@code Unconfigured} ones are omitted
  */
 public record ProcDrbd(String version, List<Minor> minors) {
   private static final Pattern VERSION = Pattern.compile("(?m)^version: (\\S+)");
@@ -121,12 +121,12 @@ public record ProcDrbd(String version, List<Minor> minors) {
     }
   }
 
-  /** The device of that number, where it is configured. */
+  /** The device with that minor; empty if it is not configured. */
   Optional<Minor> minor(int number) {
     return minors.stream().filter(minor -> minor.number() == number).findFirst();
   }
 
-  /** Reads the text; a line of unknown form is skipped. */
+  /** Parses the text, skipping lines of unknown format. */
   static ProcDrbd parse(String text) {
     Matcher version = VERSION.matcher(text);
     List<Minor> minors = new ArrayList<>();

@@ -26,7 +26,7 @@ public record ReplicationLink(Cluster cluster, Layer.Drbd resource) {
     return resource.options().resyncRate().between(nodes.getFirst(), nodes.getLast()).perSecond();
   }
 
-  /** The address over which that node's peer reaches it; empty where the file gives none. */
+  /** The node's replication address; empty if the cluster file declares none. */
   public Optional<IpAddress> address(NodeName node) {
     Node declared = cluster.node(node);
     return resource
@@ -54,7 +54,7 @@ public record ReplicationLink(Cluster cluster, Layer.Drbd resource) {
                     .findFirst());
   }
 
-  /** As ip-address(8) takes it: {@code 10.1.1.30/24 dev eth1}. */
+  /** The floating IP as arguments for ip-address(8): {@code 10.1.1.30/24 dev eth1}. */
   public static String stackedAddress(Layer.Drbd resource, Cluster cluster) {
     Network network = new ReplicationLink(cluster, resource).network().orElseThrow();
     return resource.pair().orElseThrow().address()

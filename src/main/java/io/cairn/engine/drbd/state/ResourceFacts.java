@@ -76,7 +76,7 @@ public record ResourceFacts(
     return new ResourceFacts(other, mark, roles, secretSum, units, growing, settings, goingBackTo);
   }
 
-  /** Reads the answer to the resource's probe. */
+  /** Parses the reply to the resource's probe. */
   static ResourceFacts parse(LayerName resource, Reply reply) {
     List<String> lines = reply.out().lines().toList();
     Map<String, String> units = new LinkedHashMap<>();

@@ -81,7 +81,7 @@ public record ResourceFile(String path, String sum, String text, Meaning meaning
     }
   }
 
-  /** Reads the answer to {@link DrbdFacts#FILES_PROBE}. */
+  /** Parses the reply to {@link DrbdFacts#FILES_PROBE}. */
   static List<ResourceFile> parse(String answer) {
     List<ResourceFile> files = new ArrayList<>();
     StringBuilder text = new StringBuilder();
@@ -110,22 +110,22 @@ public record ResourceFile(String path, String sum, String text, Meaning meaning
     return text.startsWith(ManagedFile.HEADER);
   }
 
-  /** The resources that it describes, in its order. */
+  /** The resources that the file defines, in file order. */
   public List<String> resources() {
     return meaning.resources();
   }
 
-  /** The minors that it uses. */
+  /** The minors that the file uses. */
   public Set<Integer> minors() {
     return meaning.minors();
   }
 
-  /** The TCP ports that it uses. */
+  /** The TCP ports that the file uses. */
   public Set<Integer> ports() {
     return meaning.ports();
   }
 
-  /** Upper bound of resync traffic in MiB per second, where it is written that way. */
+  /** The values of {@code c-max-rate} that are written in MiB per second. */
   Set<Integer> rates() {
     return meaning.rates();
   }

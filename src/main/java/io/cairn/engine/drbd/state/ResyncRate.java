@@ -75,7 +75,7 @@ public record ResyncRate(long kibibytes, long reserved, String why) {
 
   private record Chosen(long kibibytes, String why) {}
 
-  /** At least 1 MiB per second on a LAN, where that is negligible. */
+  /** A tenth of the rate; on a LAN at least 1 MiB per second, which is negligible there. */
   private static long tenth(long kibibytes, DrbdOptions.Link link) {
     long least =
         switch (link) {
@@ -122,7 +122,7 @@ public record ResyncRate(long kibibytes, long reserved, String why) {
                         .flatMap(facts -> facts.linkMegabits(network.device()).stream()))
             .min(Integer::compare);
     int megabits = measured.orElse(ASSUMED_MEGABITS);
-    // the kernel counts bits of 10^6, DRBD bytes of 2^20
+    // the kernel reports units of 10^6 bits, DRBD uses 2^20 bytes
     return new Bound(
         new Size(megabits * 1_000_000L / 8),
         "the link of " + megabits + " Mbit/s" + (measured.isPresent() ? "" : " (assumed)"));
@@ -150,7 +150,7 @@ public record ResyncRate(long kibibytes, long reserved, String why) {
     return nodes.stream().flatMap(node -> context.facts(node).map(DrbdFacts::new).stream());
   }
 
-  /** In drbd.conf's notation: MiB if whole, else KiB. */
+  /** The rate in drbd.conf's notation: in MiB if that is a whole number, else in KiB. */
   public String text() {
     return kibibytes % 1024 == 0 ? kibibytes / 1024 + "M" : kibibytes + "K";
   }

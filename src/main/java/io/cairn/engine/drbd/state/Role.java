@@ -2,7 +2,7 @@ package io.cairn.engine.drbd.state;
 
 import java.util.stream.Stream;
 
-/** The role of a DRBD resource on a node. As text it is DRBD's own word. */
+/** The role of a DRBD resource on a node. Its text is DRBD's own name for the role. */
 public enum Role {
   PRIMARY("Primary"),
   SECONDARY("Secondary"),
