@@ -92,7 +92,7 @@ record DiskView(
             + TABLE.bytes());
   }
 
-  /** Whole mebibytes, so that the next partition begins at one. */
+  /** Rounds up to whole MiB, so that the next partition is aligned. */
   static long whole(Size size) {
     return Math.ceilDiv(size.bytes(), 1L << 20) << 20;
   }

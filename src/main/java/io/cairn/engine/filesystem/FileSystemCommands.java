@@ -23,7 +23,7 @@ final class FileSystemCommands {
     return switch (layer.format()) {
       case BTRFS -> Command.exec("mkfs.btrfs", "--quiet", "--label", label, "--", device.text());
       case EXT4 -> Command.exec("mkfs.ext4", "-q", "-L", label, "--", device.text());
-      // a journal for each node, and one to spare
+      // one journal for each node, plus a spare
       case GFS2 ->
           Command.exec(
               "mkfs.gfs2",
@@ -81,7 +81,7 @@ final class FileSystemCommands {
     return Command.exec("chattr", "+i", "--", layer.mount());
   }
 
-  /** Mounts it. */
+  /** Mounts the file system. */
   static Command start(Layer.FileSystem layer) {
     return Command.exec("systemctl", "start", "--", unit(layer));
   }

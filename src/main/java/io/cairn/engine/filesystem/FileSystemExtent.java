@@ -38,7 +38,7 @@ record FileSystemExtent(Optional<Size> now, Optional<Size> least) {
         .map(text -> new Size(Long.parseLong(text)));
   }
 
-  /** Whether it fits on a device of that size as it is. */
+  /** Whether the file system fits on a device of that size without shrinking. */
   boolean isWithin(Size device) {
     return now.filter(size -> size.compareTo(device) <= 0).isPresent();
   }

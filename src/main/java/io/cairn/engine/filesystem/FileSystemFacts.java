@@ -53,7 +53,7 @@ record FileSystemFacts(NodeFacts node, Map<String, DeviceSignature> contents) {
     return node.blocks().at(new DevicePath(path)).map(BlockDevices.Device::path).orElse(path);
   }
 
-  /** Reads the answer to {@link FileSystemProbes#CONTENTS}. */
+  /** Parses the reply to {@link FileSystemProbes#CONTENTS}. */
   static Map<String, DeviceSignature> contents(String text) {
     Map<String, DeviceSignature> contents = new HashMap<>();
     for (String section : text.split("(?m)^device ")) {
@@ -116,8 +116,8 @@ record FileSystemFacts(NodeFacts node, Map<String, DeviceSignature> contents) {
   }
 
   /**
-   * The device behind a mount. Btrfs shows the path by which it was mounted, which may be a link to
-   * it.
+   * The source device of a mount. Btrfs reports the path by which it was mounted, which may be a
+   * link to the device.
    */
   Optional<BlockDevices.Device> source(Mounts.Mount mount) {
     return node.blocks().behind(mount.source());
@@ -153,7 +153,10 @@ record FileSystemFacts(NodeFacts node, Map<String, DeviceSignature> contents) {
         entries);
   }
 
-  /** A line {@code word value} of the mount point's answer; empty where it has none. */
+  /**
+   * The value of the line {@code word value} in the mount point probe's reply; empty if there is no
+   * such line.
+   */
   String unit(LayerName layer, String word) {
     return node.reply(FileSystemProbes.point(layer)).stream()
         .flatMap(reply -> reply.out().lines())

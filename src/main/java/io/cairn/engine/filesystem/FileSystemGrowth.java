@@ -76,7 +76,7 @@ record FileSystemGrowth(
     return context.sizeGrown(context.cluster().below(layer, node), node);
   }
 
-  /** The step, where there is more than {@link #slack} to gain. */
+  /** The growth step; empty unless the gain exceeds {@link #slack}. */
   Optional<Step> step() {
     return now()
         .flatMap(

@@ -90,7 +90,7 @@ record FileSystemGuards(Layer.FileSystem layer, NodeName node, DevicePath device
             .formatted(quoted()));
   }
 
-  /** No signature at all, asked in two ways. */
+  /** Neither wipefs nor blkid finds a signature. */
   Guard isBlank() {
     return Guard.that(device + " is blank", found() + "[ -z \"$found\" ] || " + tell());
   }
@@ -123,7 +123,7 @@ record FileSystemGuards(Layer.FileSystem layer, NodeName node, DevicePath device
         found() + "[ -z \"$found\" ] || " + hasOurSignature() + " || " + tell());
   }
 
-  /** This layer's file system. */
+  /** The device holds this layer's file system. */
   Guard isOurs() {
     return Guard.that(device + " holds the " + ours(), found() + holdsOurs() + " || " + tell());
   }
@@ -187,7 +187,7 @@ record FileSystemGuards(Layer.FileSystem layer, NodeName node, DevicePath device
         "! mountpoint --quiet -- " + Shell.quote(layer.mount()));
   }
 
-  /** The mount point is a directory without anything in it. */
+  /** The mount point is an empty directory, or does not exist. */
   Guard isEmptyDirectory() {
     return Guard.that(
         layer.mount() + " is an empty directory, or does not exist",

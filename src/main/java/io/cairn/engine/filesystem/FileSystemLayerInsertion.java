@@ -35,7 +35,10 @@ record FileSystemLayerInsertion(
     PendingInsertion still) {
   private static final long MIB = Size.mebibytes(1).bytes();
 
-  /** Empty if the file system is already on its declared device, or does not exist yet. */
+  /**
+   * The pending insertion; empty if the file system is already on its declared device, or does not
+   * exist yet.
+   */
   static Optional<FileSystemLayerInsertion> of(
       Layer.FileSystem layer, NodeName node, Context context, FileSystemFacts facts) {
     return context
@@ -64,7 +67,7 @@ record FileSystemLayerInsertion(
     return isMounted() && context.activeOn(layer).contains(node);
   }
 
-  /** The allowed size, in whole MiB; growth ignores a larger remainder than that at the end. */
+  /** The allowed size, rounded down to whole MiB; the remainder is too small to cause growth. */
   private static Size within(Size device) {
     return new Size(device.bytes() / MIB * MIB);
   }
@@ -164,7 +167,10 @@ record FileSystemLayerInsertion(
         .build();
   }
 
-  /** Also true if an earlier shrink may have been interrupted. */
+  /**
+   * Whether the file system has to shrink; for ext4 also if an earlier shrink may have been
+   * interrupted.
+   */
   private boolean isToBeCut(Size usableSize, boolean isBegun) {
     return switch (layer.format()) {
       case EXT4 -> isBegun || !FileSystemExtent.of(layer, facts).isWithin(usableSize);

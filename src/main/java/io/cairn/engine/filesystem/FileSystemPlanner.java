@@ -51,12 +51,14 @@ final class FileSystemPlanner {
     this.isPausedBelow = context.isPausedBelow(layer, node);
   }
 
-  /** Whether it is unmounted and mounted again. */
+  /** Whether the plan unmounts the file system and mounts it again. */
   boolean isPaused() {
     return isChanged() || ((isRenamedBelow || isPausedBelow) && mounted().isPresent());
   }
 
-  /** Whether shrinking or layer insertion unmounts and remounts it with their own steps. */
+  /**
+   * Whether shrinking or a layer insertion unmounts and remounts the file system in its own steps.
+   */
   private boolean isChanged() {
     return lifting.map(FileSystemLayerInsertion::isPaused).orElseGet(shrinking::isPaused);
   }
@@ -117,7 +119,7 @@ final class FileSystemPlanner {
     return facts.node().mounts().at(layer.mount());
   }
 
-  /** The mount point and the unit, on every node that may mount it. */
+  /** Creates the mount point and the unit, on every node that may mount the file system. */
   private Optional<Step> prepare() {
     List<Command> commands = new ArrayList<>();
     List<String> why = new ArrayList<>();
@@ -218,7 +220,7 @@ final class FileSystemPlanner {
           Optional.of(createUnlessOurs(guards.device() + " cannot be read yet: " + reason));
       case DeviceSignature.Unfinished(var of) ->
           FileSystemRules.isOurs(of, layer) ? Optional.of(createAgain()) : Optional.empty();
-      // ours needs nothing; another one is a finding, see FileSystemRules
+      // the declared file system needs no step; FileSystemRules reports any other content
       case DeviceSignature.Holds _, DeviceSignature.Ambiguous _ -> Optional.empty();
     };
   }
@@ -283,7 +285,7 @@ final class FileSystemPlanner {
             .says("Mount " + layer.name() + " at " + layer.mount(), why);
     guards.isTheOneMeant().forEach(step::guard);
     if (context.cluster().isShared(layer)) {
-      // the first node creates it, and its lock manager needs all nodes
+      // the first node creates the file system, and its lock manager needs all nodes
       step.needs(Condition.ready(layer.name(), first(layer, context)));
       context.cluster().nodesOf(layer).forEach(each -> step.needs(Condition.member(each)));
     }

@@ -106,11 +106,11 @@ final class FileSystemRemoval {
         .guard(guards.isOursOrUnfinished())
         .runs(FileSystemCommands.wipe(guards.device()), Command.SETTLE);
     if (guards.isToBeProven()) {
-      // its remains would block the next use
+      // the remains of the file system would block the next use
       step.runs(BlankDevice.zero(guards.device()));
     }
     if (context.cluster().isShared(layer)) {
-      // nobody may write to it any more
+      // no node may write to the file system any more
       context
           .cluster()
           .nodesOf(layer)

@@ -59,7 +59,10 @@ final class FileSystemRules {
     return findings;
   }
 
-  /** Whether it is still mounted from its former device; the plan inserts the declared one. */
+  /**
+   * Whether the file system is still mounted from its former device; the plan inserts the declared
+   * one.
+   */
   private static boolean isStillThere(
       Layer.FileSystem layer,
       NodeName node,
@@ -72,7 +75,10 @@ final class FileSystemRules {
         .isPresent();
   }
 
-  /** Mounted on several nodes, although only one may mount it at a time. */
+  /**
+   * The finding for a file system that is mounted on several nodes, although only one may mount it
+   * at a time.
+   */
   static Optional<Finding> twice(Layer.FileSystem layer, Context context) {
     List<NodeName> nodes =
         context.cluster().nodesOf(layer).stream()
@@ -133,7 +139,7 @@ final class FileSystemRules {
                     + " --output NAME,LOG-SEC"));
   }
 
-  /** Whether it is the file system that this layer would make. */
+  /** Whether the signature has the type and label of this layer's file system. */
   static boolean isOurs(DeviceSignature.Holds holds, Layer.FileSystem layer) {
     return holds.type().equals(layer.format().word())
         && holds.label().equals(Optional.of(Label.of(layer)));
@@ -237,13 +243,14 @@ final class FileSystemRules {
     BlockDevices blocks = facts.node().blocks();
     blocks.over(found).forEach(upper -> users.addAll(blocks.usersBy(upper)));
     if (facts.contents().get(found.path()) instanceof DeviceSignature.Blank) {
-      // a program that writes to the device of its file system, such as resize2fs, is not Cairn's
+      // only on a blank device: a file system's own tools, such as resize2fs, also write to its
+      // device
       users.addAll(facts.node().writers(found));
     }
     facts.node().mounts().all().stream()
         .filter(m -> facts.source(m).filter(found::equals).isPresent())
         .filter(m -> !m.target().equals(layer.mount()))
-        // a container's or a manual bind mount of a part of it is no second use
+        // a bind mount of a subdirectory, manual or by a container, is not a second use
         .filter(m -> !m.target().startsWith(layer.mount() + "/"))
         .forEach(m -> users.add("mounted at " + m.target()));
     if (users.isEmpty()) {

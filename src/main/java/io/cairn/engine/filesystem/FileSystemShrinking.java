@@ -85,7 +85,7 @@ record FileSystemShrinking(
     return new Shrinking.Refused(why, "Declare the current size. " + or);
   }
 
-  /** The nodes that could mount it: it must not be mounted on any while it is inconsistent. */
+  /** The nodes that could mount the file system; none may do so while it is inconsistent. */
   List<NodeName> holders() {
     return context.cluster().mobility(layer) instanceof Mobility.Fixed
         ? List.of(node)

@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /** The status of a file system on each node. */
 final class FileSystemStates {
-  /** The inode usage, in percent, from which a file system is reported as nearly full. */
+  /** The inode usage, in percent, at which a file system is reported as nearly full. */
   private static final int CROWDED = 95;
 
   private final Layer.FileSystem layer;

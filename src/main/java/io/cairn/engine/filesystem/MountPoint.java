@@ -13,8 +13,8 @@ sealed interface MountPoint {
   /**
    * A directory that nothing is mounted on.
    *
-   * @param protection whether it is immutable
-   * @param entries names of the first few things in it
+   * @param protection whether the directory is immutable
+   * @param entries the names of its first few entries
    */
   record Directory(Protection protection, List<String> entries) implements MountPoint {
     public Directory {
@@ -22,7 +22,7 @@ sealed interface MountPoint {
     }
   }
 
-  /** The path is no directory, or the node could not tell. */
+  /** The path is not a directory, or its state could not be read. */
   record Unknown(String why) implements MountPoint {}
 
   /**

@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 
 /** The mount unit of a file system (systemd.mount(5)). */
 final class MountUnit {
-  // at shutdown it is unmounted like any other (systemd.mount(5), default dependencies)
+  // at shutdown the file system is unmounted like any other (systemd.mount(5), default
+  // dependencies)
   private static final String OWN_ORDER =
       """
       DefaultDependencies=no
@@ -31,9 +32,9 @@ final class MountUnit {
 
   /** The purpose of a unit. */
   enum Use {
-    /** It mounts the file system. */
+    /** The unit mounts the file system. */
     DECLARED,
-    /** It is blocked while the file system shrinks. */
+    /** The unit is blocked while the file system shrinks, or a layer is inserted below it. */
     HELD
   }
 
@@ -42,14 +43,14 @@ final class MountUnit {
 
   private MountUnit() {}
 
-  /** The name of the layer for which Cairn wrote that unit; empty where it did not. */
+  /** The name of the layer for which Cairn wrote the unit; empty if Cairn did not write it. */
   static Optional<String> madeFor(String text) {
     return Optional.of(DESCRIPTION.matcher(text))
         .filter(matcher -> text.startsWith(ManagedFile.HEADER) && matcher.find())
         .map(matcher -> matcher.group(1));
   }
 
-  /** Whether the unit file is a blocked one. */
+  /** Whether the unit file is the blocked variant. */
   static boolean isHeld(String text) {
     return text.contains(HELD);
   }
@@ -90,7 +91,7 @@ final class MountUnit {
     if (!options.isEmpty()) {
       text.append("Options=").append(String.join(",", options).replace("%", "%%")).append('\n');
     }
-    // replaying the log of a large file system after a crash takes its time
+    // replaying the log of a large file system after a crash can take minutes
     text.append("TimeoutSec=10min\n");
     if (startsAtBoot) {
       text.append("\n[Install]\nWantedBy=local-fs.target\n");

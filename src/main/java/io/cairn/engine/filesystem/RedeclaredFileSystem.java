@@ -25,7 +25,7 @@ import java.util.Optional;
 record RedeclaredFileSystem(
     Layer.FileSystem layer, NodeName node, Context context, FileSystemFacts facts) {
 
-  /** Empty if the file system is as declared, or the device holds something else. */
+  /** The findings; empty if the file system is as declared, or the device holds something else. */
   List<Finding> findings() {
     List<Finding> findings = new ArrayList<>();
     DevicePath path = context.deviceBelow(layer, node);
@@ -111,7 +111,7 @@ record RedeclaredFileSystem(
               + " "
               + label;
       case EXT4 -> "e2label " + device + " " + label;
-      // it must be unmounted on all nodes (tunegfs2(8))
+      // the file system must be unmounted on all nodes (tunegfs2(8))
       case GFS2 -> "tunegfs2 -o locktable=" + context.cluster().name() + ":" + label + " " + device;
       case XFS ->
           mounts.stream()

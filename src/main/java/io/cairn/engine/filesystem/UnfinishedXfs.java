@@ -21,7 +21,7 @@ final class UnfinishedXfs {
     return is(Shell.quote(device.text()));
   }
 
-  /** The same for a device that is already quoted, or is a shell variable. */
+  /** Like {@link #is(DevicePath)}, for a device that is already quoted or is a shell variable. */
   static String is(String quoted) {
     return "[ \"$(od --address-radix=n --format=u1 --skip-bytes=126 --read-bytes=1 %s | tr -d ' ')\" = 1 ]"
         .formatted(quoted);

@@ -115,7 +115,7 @@ final class GrowthRules {
                         .formatted(array.path().substring("/dev/".length()))));
   }
 
-  /** Whether it is to have more members, and can take them. */
+  /** Whether the array is declared with more members than it has, and can accept them. */
   static boolean takesMore(RaidView view, Context context, MdArray array) {
     return array.isStarted()
         && array.former().isEmpty()

@@ -92,11 +92,11 @@ record MdArray(
   }
 
   /**
-   * A pass over the whole array.
+   * A running sync action on the whole array.
    *
-   * @param action sysfs' word: resync, recover, check, repair, reshape
-   * @param done and {@code total} in sectors of each member; both 0 where it waits for another one
-   * @param speed per second, where it is known
+   * @param action sysfs' name: resync, recover, check, repair, reshape
+   * @param done and {@code total} in sectors of each member; both 0 while the action is delayed
+   * @param speed per second, if known
    */
   record Work(String action, long done, long total, Optional<Size> speed) {
     /** 0 to 99: a running action is never complete. */
@@ -112,7 +112,7 @@ record MdArray(
     }
   }
 
-  /** Whether it is started: blocks can be read from it. */
+  /** Whether the array is started, and so readable. */
   boolean isStarted() {
     return !state.equals("inactive") && !state.equals("clear");
   }

@@ -13,20 +13,20 @@ sealed interface MemberContent {
   record Blank() implements MemberContent {}
 
   /**
-   * A superblock of md.
+   * An md superblock.
    *
-   * @param name as in {@code node1:hdd}
-   * @param uuid of the array, as mdadm writes it
+   * @param name the array's name, as in {@code node1:hdd}
+   * @param uuid the array's UUID, in mdadm's format
    */
   record Superblock(String name, String uuid) implements MemberContent {}
 
-  /** Something else. */
+  /** Any other content. */
   record Holds(String what) implements MemberContent {}
 
-  /** It could not be read. */
+  /** The device could not be read. */
   record Unknown(String why) implements MemberContent {}
 
-  /** From {@code blkid --probe --output export} and its exit status. */
+  /** Parses the output and exit status of {@code blkid --probe --output export}. */
   static MemberContent of(int exit, String text) {
     Map<String, String> tags = new TreeMap<>();
     text.lines()

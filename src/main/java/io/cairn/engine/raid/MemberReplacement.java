@@ -32,7 +32,7 @@ record MemberReplacement(RaidView view, Context context) {
         .filter(member -> member.found().isPresent())
         .filter(member -> member.content() instanceof MemberContent.Blank)
         .filter(member -> view.isLost(member, array))
-        // blkid finds nothing on a disk that has failed, either
+        // blkid also finds no signature on a failed disk
         .filter(member -> !BlankDevice.isUnreadable(view.facts().node(), member.path()))
         .limit(array.missing())
         .toList();
@@ -99,7 +99,7 @@ record MemberReplacement(RaidView view, Context context) {
         .map(Device::size)
         .ifPresent(size -> step.guard(BlankDevice.isOfSize(member.path(), "a device", size)));
     if (RaidRules.isAway(member, array)) {
-      // else the array itself still holds it, as a failed member
+      // otherwise the array itself still holds the device, as a faulty member
       step.guard(BlankDevice.isUnused(member.path()));
     }
     step.guard(Guard.isClosed(member.path())).guard(BlankDevice.isBlank(member.path()));

@@ -28,7 +28,7 @@ record MirrorExtension(RaidView view, Context context, MdArray array, List<RaidV
     fresh = List.copyOf(fresh);
   }
 
-  /** Empty if the mirror has all declared members, or cannot accept more now. */
+  /** The extension; empty if the mirror has all declared members, or cannot accept more now. */
   static Optional<MirrorExtension> of(RaidView view, Context context) {
     return view.array()
         .filter(array -> isWanted(view, array) && array.uuid().isPresent())

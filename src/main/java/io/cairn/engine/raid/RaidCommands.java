@@ -85,7 +85,7 @@ record RaidCommands(RaidView view) {
             .formatted(uuid));
   }
 
-  /** Keeps the array's UUID for the line in mdadm.conf. */
+  /** Saves the array's UUID for its line in mdadm.conf. */
   Command keepIdentity() {
     return Command.script(
         """
@@ -94,13 +94,13 @@ record RaidCommands(RaidView view) {
             .formatted(Shell.quote(view.device().text()), identity(view)));
   }
 
-  /** Its line in mdadm.conf, with the UUID that the node has kept. */
+  /** The array's line in mdadm.conf, with the UUID saved on the node. */
   ManagedFile entryOfKept() {
-    // not secret, but likewise known on the node only
+    // the UUID is no secret, but like a secret it is known only on the node
     return entry(ManagedFile.secretIn(identity(view)));
   }
 
-  /** Its line in mdadm.conf. */
+  /** The array's line in mdadm.conf. */
   ManagedFile entry(String uuid) {
     return ManagedFile.block(
         RaidProbes.CONFIG, block(), "ARRAY " + local() + " metadata=1.2 UUID=" + uuid + "\n");

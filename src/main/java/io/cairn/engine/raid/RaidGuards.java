@@ -28,7 +28,8 @@ record RaidGuards(RaidView view) {
   }
 
   /**
-   * See {@link GrowthRules}: a raid10 may only seem blank, and nothing may be created on it then.
+   * The array has no stalled reshape. During one a raid10 may falsely appear blank, and nothing may
+   * be created on it: see {@link GrowthRules}.
    */
   Guard isNotMisread() {
     return Guard.that(
@@ -94,7 +95,7 @@ record RaidGuards(RaidView view) {
             .formatted(device(), view.layer().level().word(), paths()));
   }
 
-  /** The array behind the name is the one that was seen. */
+  /** The array of that name has the surveyed UUID. */
   Guard isThatOne(String uuid) {
     return Guard.that(
         view.device() + " is array " + uuid,
@@ -104,7 +105,7 @@ record RaidGuards(RaidView view) {
             .formatted(device(), uuid));
   }
 
-  /** The member carries a superblock of the array that was seen. */
+  /** The member has a superblock of the surveyed array. */
   Guard belongsTo(DevicePath member, String uuid) {
     return Guard.that(
         member + " is a member of array " + uuid,
@@ -128,7 +129,7 @@ record RaidGuards(RaidView view) {
         RaidProbes.wiping(view.layer()).names(member) + " || " + zero.test().toShell());
   }
 
-  /** mdadm.conf names the array as it is. */
+  /** The array is listed in mdadm.conf with its actual UUID. */
   Guard isNamed() {
     return Guard.that(
         RaidProbes.CONFIG + " lists the array",

@@ -44,7 +44,7 @@ final class RaidRemoval {
     return steps;
   }
 
-  /** An array of that name that has other members too is not the one that was named. */
+  /** Whether the array of that name has undeclared members, and so is not the one to destroy. */
   private boolean isOfOthers() {
     return view.named().isPresent() && view.array().isEmpty();
   }

@@ -29,7 +29,7 @@ record RaidView(
    */
   record Member(
       Below.Ground ground, DevicePath path, Optional<Device> found, MemberContent content) {
-    /** Whether it is a physical disk, not a device that a lower layer creates. */
+    /** Whether the member is a physical disk, not a device that a lower layer creates. */
     boolean isDisk() {
       return ground instanceof Below.OnDisk;
     }
@@ -62,14 +62,14 @@ record RaidView(
     return DeviceNames.array(layer.name(), node);
   }
 
-  /** The array of that name, started or not, whoever made it. */
+  /** The array of that name, started or not, including one that Cairn did not create. */
   Optional<MdArray> named() {
     return facts.arrays().stream()
         .filter(array -> array.name().equals(Optional.of(fullName())))
         .findFirst();
   }
 
-  /** The declared array: of that name, and of no other devices than the declared ones. */
+  /** The declared array: it has that name, and only declared devices as working members. */
   Optional<MdArray> array() {
     return named().filter(this::isOfDeclaredMembers);
   }
@@ -95,13 +95,13 @@ record RaidView(
   private boolean isOfDeclaredMembers(MdArray array) {
     Set<String> declared = new HashSet<>();
     members.forEach(member -> member.found().ifPresent(device -> declared.add(device.path())));
-    // one that failed may have been replaced in the file
+    // a faulty member may have been replaced in the cluster file
     return array.members().stream()
         .filter(member -> !member.isFaulty())
         .allMatch(member -> declared.contains(member.path()));
   }
 
-  /** Whether the array has no working member there. */
+  /** Whether the declared member is missing from the array, or faulty. */
   boolean isLost(Member member, MdArray array) {
     return array.members().stream()
         .filter(each -> !each.isFaulty())

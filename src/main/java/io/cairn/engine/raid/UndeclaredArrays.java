@@ -81,7 +81,9 @@ record UndeclaredArrays(NodeName node, List<RaidView> views, RaidFacts facts) {
         UndeclaredLayer.putBack(entry.name()));
   }
 
-  /** A member of an array that Cairn made under another name than that of this layer. */
+  /**
+   * The finding for a member of an array that Cairn created under another name than this layer's.
+   */
   static Optional<Finding> on(RaidView view, RaidView.Member member) {
     return written(view.facts().node()).stream()
         .filter(entry -> entry.is(member) && !entry.name().equals(view.layer().name().text()))
