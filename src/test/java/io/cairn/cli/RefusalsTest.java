@@ -98,7 +98,7 @@ class RefusalsTest {
                 + " (136 MiB).",
             "Delete unneeded volumes in data, or add devices to it.\n"
                 + "Or start with a smaller snapshot that is extended automatically,"
-                + " for example: --room 1G");
+                + " for example: --size 1G");
   }
 
   @Test

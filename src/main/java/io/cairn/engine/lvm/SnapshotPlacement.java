@@ -89,7 +89,7 @@ record SnapshotPlacement(
             "Delete unneeded volumes in %s, or add devices to it.".formatted(layers.name())
                 + (isWhole
                     ? "\nOr start with a smaller snapshot that is extended automatically, for example:"
-                        + " --room 1G"
+                        + " --size 1G"
                     : "")));
   }
 

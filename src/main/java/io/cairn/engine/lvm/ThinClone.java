@@ -109,7 +109,7 @@ public record ThinClone(Layer.ThinVolume volume, NodeName node, Context context)
             .formatted(clone, layers().name()),
         """
         tags=$(LVM_SUPPRESS_FD_WARNINGS=1 lvs --noheadings --options lv_name,lv_tags --select %s)
-        case ,$(printf '%%s' "$tags" | tr -d ' '), in ,, | ,%s%s,%s,) ;; *) echo "it is there: $tags"; exit 1 ;; esac"""
+        case ,$(printf '%%s' "$tags" | tr -d ' '), in ,, | ,%s%s,%s,) ;; *) echo "already exists: $tags"; exit 1 ;; esac"""
             .formatted(
                 Shell.quote("vg_name=%s && lv_name=%s".formatted(layers().name(), clone)),
                 clone,

@@ -141,7 +141,7 @@ public record VolumeSnapshots(Layer volume, NodeName node, Context context) {
               new Obstacle(
                   volume.name()
                       + " is a thin volume: its snapshots allocate space from the pool as needed.",
-                  "Omit --room."));
+                  "Omit --size."));
     };
   }
 
@@ -401,7 +401,7 @@ public record VolumeSnapshots(Layer volume, NodeName node, Context context) {
                 lvchange --activate y -- %1$s
                 tries=0
                 while case $(LVM_SUPPRESS_FD_WARNINGS=1 lvs --noheadings --options lv_attr -- %1$s) in *O*) true ;; *) false ;; esac; do
-                  tries=$((tries + 1)); [ $tries -lt 900 ] || { echo 'the merge does not come to its end'; exit 1; }
+                  tries=$((tries + 1)); [ $tries -lt 900 ] || { echo 'timed out waiting for the merge'; exit 1; }
                   sleep 1
                 done
                 """

@@ -48,7 +48,7 @@ public record SnapshotAutoextend(NodeName node, Context context) {
         "LVM extends snapshots automatically",
         """
         seen=$(LVM_SUPPRESS_FD_WARNINGS=1 lvmconfig --typeconfig full activation/snapshot_autoextend_threshold)
-        [ "${seen#*=}" -lt %d ] || { echo "it has read $seen"; exit 1; }"""
+        [ "${seen#*=}" -lt %d ] || { echo "lvmconfig reports $seen"; exit 1; }"""
             .formatted(NEVER));
   }
 }

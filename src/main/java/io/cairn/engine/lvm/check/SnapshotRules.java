@@ -39,7 +39,7 @@ record SnapshotRules(
               snapshot,
               "snapshot_autoextend_threshold = 100, which disables autoextend",
               "a lower value, so that LVM extends the snapshot before it is full",
-              ("'cairn snapshot create %s NAME --room SIZE' sets the threshold, or set it in"
+              ("'cairn snapshot create %s NAME --size SIZE' sets the threshold, or set it in"
                       + " /etc/lvm/lvm.conf.")
                   .formatted(layer.name())));
     }

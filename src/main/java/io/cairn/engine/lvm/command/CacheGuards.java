@@ -27,7 +27,7 @@ public record CacheGuards(LayerName group, LayerName volume) {
             + there.volume().type()
             + " ["
             + there.pool()
-            + "]' ] || { echo \"it is $*\"; exit 1; }");
+            + "]' ] || { echo \"lvs reports: $*\"; exit 1; }");
   }
 
   /** Neither the cache nor any of LVM's intermediate volumes remains. */
@@ -40,7 +40,7 @@ public record CacheGuards(LayerName group, LayerName volume) {
         for name in $found; do
           name=${name#[}
           case ${name%%]} in
-            %2$s | %2$s_* | %3$s_corig | %3$s_wcorig) echo "there is $name"; exit 1 ;;
+            %2$s | %2$s_* | %3$s_corig | %3$s_wcorig) echo "$name still exists"; exit 1 ;;
           esac
         done"""
             .formatted(group, cache, volume));
@@ -54,14 +54,14 @@ public record CacheGuards(LayerName group, LayerName volume) {
           Guard.that(
               "the cache of " + volume + " is in writethrough mode and has no dirty blocks",
               ask("cache_mode,cache_dirty_blocks", volume.text())
-                  + "[ \"$*\" = 'writethrough 0' ] || { echo \"it is $*\"; exit 1; }");
+                  + "[ \"$*\" = 'writethrough 0' ] || { echo \"lvs reports: $*\"; exit 1; }");
       case WRITEBACK ->
           Guard.that(
               "the cache of " + volume + " is in " + word + " mode",
               ask("cache_mode", volume.text())
                   + "[ \"$*\" = "
                   + word
-                  + " ] || { echo \"it is $*\"; exit 1; }");
+                  + " ] || { echo \"lvs reports: $*\"; exit 1; }");
     };
   }
 
@@ -70,7 +70,7 @@ public record CacheGuards(LayerName group, LayerName volume) {
     return Guard.that(
         "the cache of " + volume + " is not in cleaner mode",
         ask(kind == Cache.Kind.DM_CACHE ? "kernel_cache_policy" : "cache_settings", volume.text())
-            + "case $* in *cleaner*) echo \"it is $*\"; exit 1 ;; esac");
+            + "case $* in *cleaner*) echo \"lvs reports: $*\"; exit 1 ;; esac");
   }
 
   /** An lvconvert was interrupted after it detached the cache and before it removed this volume. */
@@ -82,6 +82,6 @@ public record CacheGuards(LayerName group, LayerName volume) {
             + left.uuid()
             + " cache ["
             + left.pool().orElseThrow()
-            + "]' ] || { echo \"it is $*\"; exit 1; }");
+            + "]' ] || { echo \"lvs reports: $*\"; exit 1; }");
   }
 }

@@ -267,9 +267,9 @@ public final class LvmCommands {
                 lvchange --activate y -- @volume@
                 @settle@
                 found=$(
-                [ -b @device@ ] || { echo 'its device is not there'; exit 1; }
+                [ -b @device@ ] || { echo 'its device node does not exist'; exit 1; }
                 @isBlank@
-                ) || { echo "@volume@ may be somebody's: $found. If nobody needs it: lvremove @volume@" >&2; exit 1; }""")
+                ) || { echo "@volume@ may contain data: $found. If the volume is not needed: lvremove @volume@" >&2; exit 1; }""")
             .withShell("volume", path)
             .withShell("settle", Command.SETTLE.toShell())
             .withShell("device", device)

@@ -54,7 +54,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
             + "set -- $said\n[ \"$1\" = 0 ] || { echo \"$1 devices are missing\"; exit 1; }\n"
             + "case ,${2-}, in *,"
             + tag
-            + ",*) ;; *) echo \"its tags are: ${2-}\"; exit 1 ;; esac");
+            + ",*) ;; *) echo \"tags: ${2-}\"; exit 1 ;; esac");
   }
 
   /**
@@ -70,7 +70,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
         case $said in *WARNING*) echo "$said"; exit 1 ;; esac
         set -- $said
         [ "$1" = 0 ] || { echo "$1 devices are missing"; exit 1; }
-        case ,${2-}, in *,%2$s,*) ;; *) echo "its tags are: ${2-}"; exit 1 ;; esac"""
+        case ,${2-}, in *,%2$s,*) ;; *) echo "tags: ${2-}"; exit 1 ;; esac"""
             .formatted(group, tag));
   }
 
@@ -93,7 +93,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
         group + " has no logical volumes",
         """
         found=$(LVM_SUPPRESS_FD_WARNINGS=1 lvs --noheadings --options lv_name -- %s)
-        [ -z "$found" ] || { echo "it holds $found"; exit 1; }"""
+        [ -z "$found" ] || { echo "logical volumes: $found"; exit 1; }"""
             .formatted(group));
   }
 
@@ -107,9 +107,9 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
             // LVM cannot tell whether a volume without a device is open
             + " linear' | '"
             + volume.uuid()
-            + " linear unknown') ;; *) echo \"it is $*\"; exit 1 ;; esac\n{ "
+            + " linear unknown') ;; *) echo \"lvs reports: $*\"; exit 1 ;; esac\n{ "
             + making.isNewSince(volume.uuid())
-            + "; } || { echo 'it was there before'; exit 1; }");
+            + "; } || { echo 'the volume existed before the pool creation began'; exit 1; }");
   }
 
   public Guard isAbsent() {
@@ -117,7 +117,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
         "volume group " + group + " does not exist",
         """
         found=$(LVM_SUPPRESS_FD_WARNINGS=1 vgs --noheadings --options vg_uuid --select vg_name=%s)
-        [ -z "$found" ] || { echo "it is there: $found"; exit 1; }"""
+        [ -z "$found" ] || { echo "already exists, with UUID $found"; exit 1; }"""
             .formatted(Shell.quote(group.text())));
   }
 
@@ -131,13 +131,13 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
         device + " is blank, or an orphan physical volume left by an interrupted step",
         """
         found=$(wipefs --no-act --noheadings --output TYPE,LABEL,UUID -- %1$s)
-        blkid --probe --output full -- %1$s > /dev/null || [ $? = 2 ] || { echo "blkid is not sure"; exit 1; }
+        blkid --probe --output full -- %1$s > /dev/null || [ $? = 2 ] || { echo "blkid failed, or found conflicting signatures"; exit 1; }
         [ -z "$found" ] || {
           %2$s || { echo "found: $found"; exit 1; }
           said=$(LVM_SUPPRESS_FD_WARNINGS=1 pvs --noheadings --options pv_in_use,pv_mda_used_count,vg_name -- %1$s 2>&1) || { echo "$said"; exit 1; }
           said=$(printf '%%s\\n' "$said" | sed -e '/is marked in use but no VG was found using it/d' -e '/might need repairing/d')
           set -- $said
-          case $* in 1 | 'used 1 [unknown]') ;; *) echo "it is $said"; exit 1 ;; esac
+          case $* in 1 | 'used 1 [unknown]') ;; *) echo "pvs reports: $said"; exit 1 ;; esac
         }"""
             .formatted(Shell.quote(device.text()), LvmPaths.started(group).names(device)));
   }
@@ -179,8 +179,8 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
 
   private String isOursThere() {
     return """
-        [ "${1-}" = %s ] || { echo "it holds ${1:-no group}"; exit 1; }
-        case ,${2-}, in *,%s,*) ;; *) echo "its tags are: ${2-}"; exit 1 ;; esac"""
+        [ "${1-}" = %s ] || { echo "volume group: ${1:-none}"; exit 1; }
+        case ,${2-}, in *,%s,*) ;; *) echo "tags: ${2-}"; exit 1 ;; esac"""
         .formatted(Shell.quote(group.text()), tag);
   }
 
@@ -193,7 +193,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
             + isOursThere()
             + """
 
-            [ $(($3 + $4 * $5)) -le %d ] || { echo "it takes $(($3 + $4 * $5)) bytes"; exit 1; }"""
+            [ $(($3 + $4 * $5)) -le %d ] || { echo "the physical volume uses $(($3 + $4 * $5)) bytes"; exit 1; }"""
                 .formatted(size.bytes()));
   }
 
@@ -215,7 +215,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
             + """
             seen=$(for device in $said; do readlink --canonicalize "$device"; done | sort)
             meant=$(for device in %s; do readlink --canonicalize "$device"; done | sort)
-            [ "$seen" = "$meant" ] || { echo "it lies on $seen"; exit 1; }"""
+            [ "$seen" = "$meant" ] || { echo "physical volumes: $seen"; exit 1; }"""
                 .formatted(Shell.join(devices.stream().map(DevicePath::text).toList())));
   }
 
@@ -224,7 +224,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
         "logical volume " + group + "/" + volume + " does not exist",
         """
         found=$(LVM_SUPPRESS_FD_WARNINGS=1 lvs --noheadings --options lv_uuid --select 'vg_name=%1$s && lv_name=%2$s')
-        [ -z "$found" ] || { echo "it is there: $found"; exit 1; }"""
+        [ -z "$found" ] || { echo "already exists, with UUID $found"; exit 1; }"""
             .formatted(group, volume));
   }
 
@@ -235,7 +235,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
         LVM_VOLUME.formatted(Shell.quote(group + "/" + volume), tag, type)
             + "[ \"$2\" -ge "
             + size.bytes()
-            + " ] || { echo \"it has $2 bytes\"; exit 1; }");
+            + " ] || { echo \"the size is $2 bytes\"; exit 1; }");
   }
 
   /** The volume has exactly that size. */
@@ -245,7 +245,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
         ask("lvs --units b --nosuffix", "lv_size", group + "/" + volume)
             + "set -- $said\n[ \"$1\" = "
             + size.bytes()
-            + " ] || { echo \"it has $1 bytes\"; exit 1; }");
+            + " ] || { echo \"the size is $1 bytes\"; exit 1; }");
   }
 
   /** The pool's metadata volume has at least that size. */
@@ -255,7 +255,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
         ask("lvs --units b --nosuffix", "lv_metadata_size", group + "/" + pool)
             + "set -- $said\n[ \"$1\" -ge "
             + size.bytes()
-            + " ] || { echo \"it has $1 bytes\"; exit 1; }");
+            + " ] || { echo \"the size is $1 bytes\"; exit 1; }");
   }
 
   /** The volume has no snapshots except thin ones, which have their own mappings. */
@@ -264,7 +264,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
         volume + " has no thick snapshots",
         """
         found=$(%s)
-        [ -z "$found" ] || { echo "it has $found"; exit 1; }"""
+        [ -z "$found" ] || { echo "thick snapshots: $found"; exit 1; }"""
             .formatted(thickSnapshots(volume)));
   }
 
@@ -274,7 +274,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
         "removing " + volume + " would remove no snapshots other than those listed",
         """
         for found in $(%s); do
-          case ' %s ' in *" $found "*) ;; *) echo "$found would"; exit 1 ;; esac
+          case ' %s ' in *" $found "*) ;; *) echo "snapshot $found would also be removed"; exit 1 ;; esac
         done"""
             .formatted(thickSnapshots(volume), String.join(" ", known)));
   }
@@ -289,7 +289,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
     return Guard.that(
         pool + " has no thin volumes",
         ask("lvs", "thin_count", group + "/" + pool)
-            + "set -- $said\n[ \"$1\" = 0 ] || { echo \"it holds $1\"; exit 1; }");
+            + "set -- $said\n[ \"$1\" = 0 ] || { echo \"thin volumes in the pool: $1\"; exit 1; }");
   }
 
   /** The volume is managed by Cairn and of that type. */
@@ -304,8 +304,8 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
       said=$(LVM_SUPPRESS_FD_WARNINGS=1 lvs --noheadings --units b --nosuffix --options segtype,lv_size,lv_tags -- %1$s 2>&1) || { echo "$said"; exit 1; }
       case $said in *WARNING*) echo "$said"; exit 1 ;; esac
       set -- $said
-      case ,${3-}, in *,%2$s,*) ;; *) echo "its tags are: ${3-}"; exit 1 ;; esac
-      [ "$1" = %3$s ] || { echo "it is of type $1"; exit 1; }
+      case ,${3-}, in *,%2$s,*) ;; *) echo "tags: ${3-}"; exit 1 ;; esac
+      [ "$1" = %3$s ] || { echo "the segment type is $1"; exit 1; }
       """;
 
   /** The volume is a snapshot that Cairn took; an origin has no such tag. */
@@ -315,8 +315,8 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
         ask("lvs", "lv_tags", group + "/" + volume)
             + """
             tags=,$(printf '%%s' "$said" | tr -d ' '),
-            case $tags in *,%1$s,*) ;; *) echo "its tags are: $said"; exit 1 ;; esac
-            case $tags in *,%2$s,*) ;; *) echo "its tags are: $said"; exit 1 ;; esac"""
+            case $tags in *,%1$s,*) ;; *) echo "tags: $said"; exit 1 ;; esac
+            case $tags in *,%2$s,*) ;; *) echo "tags: $said"; exit 1 ;; esac"""
                 .formatted(tag, SnapshotTags.TAG));
   }
 
@@ -325,7 +325,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
     return Guard.that(
         snapshot + " has not overflowed",
         ask("lvs", "lv_attr", group + "/" + snapshot)
-            + "case $(printf '%s' \"$said\" | tr -d ' ') in ????[IS]*) echo \"its attributes are: $said\"; exit 1 ;; esac");
+            + "case $(printf '%s' \"$said\" | tr -d ' ') in ????[IS]*) echo \"attributes: $said\"; exit 1 ;; esac");
   }
 
   /** The volume is not open; LVM reports "unknown" for one without a device. */
@@ -333,7 +333,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
     return Guard.that(
         volume + " is not in use",
         ask("lvs", "lv_device_open", group + "/" + volume)
-            + "case $(printf '%s' \"$said\" | tr -d ' ') in '' | unknown) ;; *) echo \"it is $said\"; exit 1 ;; esac");
+            + "case $(printf '%s' \"$said\" | tr -d ' ') in '' | unknown) ;; *) echo \"the volume is $said\"; exit 1 ;; esac");
   }
 
   /** dmeventd(8) monitors the pool or snapshot, which autoextend needs. */
@@ -341,7 +341,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
     return Guard.that(
         volume + " is monitored by dmeventd",
         ask("lvs", "seg_monitor", group + "/" + volume)
-            + "[ \"$(printf '%s' \"$said\" | tr -d ' ')\" = monitored ] || { echo \"it is $said\"; exit 1; }");
+            + "[ \"$(printf '%s' \"$said\" | tr -d ' ')\" = monitored ] || { echo \"monitoring status: $said\"; exit 1; }");
   }
 
   /** The pool's data and metadata usage are at most that percentage. */
@@ -353,7 +353,7 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
             + percent
             + " ] && [ \"${2%%.*}\" -le "
             + percent
-            + " ] || { echo \"it is $1 % full, and its metadata $2 %\"; exit 1; }");
+            + " ] || { echo \"data is $1 % full, metadata $2 %\"; exit 1; }");
   }
 
   /** Every volume of the group is active, as it is while the group is in use. */
@@ -387,8 +387,8 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
         status=$(dmsetup status %s)
         case $status in
           *' thin 0 -') ;;
-          *' thin '*[0-9]) [ "${status##* }" -lt 2048 ] || { echo "it is $status"; exit 1; } ;;
-          *) echo "it is $status"; exit 1 ;;
+          *' thin '*[0-9]) [ "${status##* }" -lt 2048 ] || { echo "dmsetup status: $status"; exit 1; } ;;
+          *) echo "dmsetup status: $status"; exit 1 ;;
         esac"""
             .formatted(Shell.quote(thin.text())));
   }

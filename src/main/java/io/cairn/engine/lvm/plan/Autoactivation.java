@@ -86,7 +86,7 @@ record Autoactivation(VgLayers layers, NodeName node, Context context, LvmFacts 
         for path in / %1$s; do
           from=$(findmnt --noheadings --nofsroot --output SOURCE --target "$path" | tail -n 1)
           case $from in /dev/*) ;; *) continue ;; esac
-          ! lsblk --inverse --noheadings --list --output NAME -- "$from" | grep -q '^%2$s[^-]' || { echo "$path lies on it"; exit 1; }
+          ! lsblk --inverse --noheadings --list --output NAME -- "$from" | grep -q '^%2$s[^-]' || { echo "$path is on this volume group"; exit 1; }
         done"""
             .formatted(LvmPaths.SCRIPT, volumes));
   }

@@ -160,7 +160,7 @@ public record FilterPlanner(
         "the LVM filter is in effect",
         """
         seen=$(LVM_SUPPRESS_FD_WARNINGS=1 lvmconfig --typeconfig full devices/global_filter)
-        [ "$seen" = %s ] || { echo "it is $seen"; exit 1; }"""
+        [ "$seen" = %s ] || { echo "lvmconfig reports $seen"; exit 1; }"""
             .formatted(Shell.quote(LvmConfig.shown(view.filter()))));
   }
 

@@ -224,7 +224,7 @@ public record LostCacheDevice(VgLayers layers, NodeName node, Context context, L
         said=$(printf '%%s\\n' "$said" | %2$s)
         case $said in *WARNING*) echo "$said"; exit 1 ;; esac
         set -- $said
-        case ,${1-}, in *,%3$s,*) ;; *) echo "its tags are: ${1-}"; exit 1 ;; esac"""
+        case ,${1-}, in *,%3$s,*) ;; *) echo "tags: ${1-}"; exit 1 ;; esac"""
             .formatted(layers.name(), SAYS_NOT, SnapshotTags.cluster(context.cluster().name())));
   }
 
@@ -242,9 +242,9 @@ public record LostCacheDevice(VgLayers layers, NodeName node, Context context, L
         "LVM reports " + name + " as " + wanted,
         Script.of(
                 """
-                said=$(LVM_SUPPRESS_FD_WARNINGS=1 lvs --all --noheadings --options @columns@ -- @vg@/@volume@ 2> /dev/null) || { echo 'LVM does not say'; exit 1; }
+                said=$(LVM_SUPPRESS_FD_WARNINGS=1 lvs --all --noheadings --options @columns@ -- @vg@/@volume@ 2> /dev/null) || { echo 'lvs failed'; exit 1; }
                 set -- $said
-                [ "$*" = '@wanted@' ] || { echo "it is $*"; exit 1; }""")
+                [ "$*" = '@wanted@' ] || { echo "lvs reports: $*"; exit 1; }""")
             .withShell("columns", columns)
             .withShell("vg", layers.name())
             .withShell("volume", name)
@@ -267,12 +267,12 @@ public record LostCacheDevice(VgLayers layers, NodeName node, Context context, L
                         .map(volume -> volume.name().text())
                         .collect(Collectors.joining(", "))),
         """
-        said=$(LVM_SUPPRESS_FD_WARNINGS=1 lvs --all --noheadings --separator ' ' --options lv_name,devices -- %1$s 2> /dev/null) || { echo 'LVM does not say'; exit 1; }
+        said=$(LVM_SUPPRESS_FD_WARNINGS=1 lvs --all --noheadings --separator ' ' --options lv_name,devices -- %1$s 2> /dev/null) || { echo 'lvs failed'; exit 1; }
         printf '%%s\\n' "$said" | {
           while read -r name devices; do
             case $devices in *'[unknown]'*) ;; *) continue ;; esac
             name=${name#[}
-            case ${name%%]} in *%2$s%3$s) ;; *) echo "$name lies on it"; exit 1 ;; esac
+            case ${name%%]} in *%2$s%3$s) ;; *) echo "$name is on the missing device"; exit 1 ;; esac
           done
         }"""
             .formatted(layers.name(), SPARE, parts));

@@ -127,7 +127,7 @@ public record VolumeGrowth(VgLayers layers, NodeName node, Context context, LvmF
         """
         for device in %s; do
           set -- $(LVM_SUPPRESS_FD_WARNINGS=1 pvs --noheadings --units b --nosuffix --options dev_size,pv_size -- "$device")
-          [ $(($1 - $2)) -lt %d ] || { echo "$device has $1 bytes, and its physical volume $2"; exit 1; }
+          [ $(($1 - $2)) -lt %d ] || { echo "$device has $1 bytes, but its physical volume has $2"; exit 1; }
         done"""
             .formatted(
                 Shell.join(devices.stream().map(DevicePath::text).toList()),

@@ -52,7 +52,7 @@ public record LvmFacts(
   }
 
   private static LvmFacts reading(NodeFacts node) {
-    Reply notAsked = new Reply(1, "", "the survey did not ask");
+    Reply notAsked = new Reply(1, "", "not probed");
     Reply pvs = node.reply(PVS_PROBE).orElse(notAsked);
     Seen<List<Lv>> volumes = LvmReport.volumes(node.reply(LVS_PROBE).orElse(notAsked));
     List<Former> former = former(node, volumes.found().orElse(List.of()));
