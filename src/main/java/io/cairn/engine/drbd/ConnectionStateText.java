@@ -8,7 +8,7 @@ final class ConnectionStateText {
       Map.ofEntries(
           Map.entry("Connected", "connected"),
           Map.entry("WFConnection", "waiting for the peer"),
-          Map.entry("StandAlone", "not connected, and not trying to"),
+          Map.entry("StandAlone", "disconnected, not trying to reconnect"),
           Map.entry("SyncSource", "resyncing the peer"),
           Map.entry("SyncTarget", "being resynced"),
           Map.entry("PausedSyncS", "resync of the peer paused"),

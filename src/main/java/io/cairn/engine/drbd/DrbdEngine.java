@@ -157,7 +157,7 @@ public final class DrbdEngine implements Activatable, BlockProvider, BlockConsum
   public Shrinking shrinking(Layer layer, NodeName node, Size device, Context context) {
     return new Shrinking.Refused(
         layer.name()
-            + " is backed by it: DRBD's metadata is at the end of each replica, and all replicas would have to shrink at the same moment.",
+            + " is backed by this volume: DRBD's metadata is at the end of each replica, and all replicas would have to shrink at the same moment.",
         "Declare the current size. To shrink by hand, create a smaller volume with a new resource, and copy the data.");
   }
 

@@ -126,7 +126,7 @@ record ChangedPeers(Layer.Drbd resource, Context context) {
             .map(found -> ", address: " + found)
             .orElse("");
     return finding.because(
-        "On %s it is stacked on the pair's resource. Directly on the disk it would bypass that resource, and the replicas would diverge unnoticed. Nothing was changed."
+        "On %s the resource is stacked on the pair's resource. Directly on the disk it would bypass the lower resource, and the replicas would diverge unnoticed. Nothing was changed."
             .formatted(listed(List.copyOf(near))),
         "Put the third node back into the layer:\n  nodes: ["
             + String.join(", ", hosts)

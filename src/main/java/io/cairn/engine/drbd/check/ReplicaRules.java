@@ -55,9 +55,9 @@ public record ReplicaRules(ResourceView view, Context context) {
               .at(place(on))
               .saw(peer + " is lost, and not fenced yet", "running I/O")
               .because(
-                  "DRBD waits until %s cannot take over with its older replica. Clients wait too."
+                  "DRBD blocks client I/O until %s can no longer take over with its outdated replica."
                       .formatted(peer),
-                  "It ends when %1$s is fenced or back. If that fails, see that %1$s is off, then:\n  cairn failover %2$s %3$s"
+                  "I/O resumes when %1$s is fenced or reconnects. If fencing fails, make sure that %1$s is powered off, then:\n  cairn failover %2$s %3$s"
                       .formatted(peer, view.name(), on.node())));
     }
     return minor.isSuspended()

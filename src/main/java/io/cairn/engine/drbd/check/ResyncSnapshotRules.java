@@ -41,10 +41,10 @@ record ResyncSnapshotRules(ResourceView view, Context context) {
   private Finding needless(ResourceView.OnNode on, String taken) {
     return Finding.warning(Code.DRBD_RESYNC_SNAPSHOT_LEFT)
         .at(Location.replica(view.name(), on.node()))
-        .saw("one of " + taken + ", and an up-to-date replica", "none")
+        .saw("a snapshot of " + taken + ", and an up-to-date replica", "none")
         .because(
             "The snapshot grows as the volume changes, and no new snapshot is taken before a resync while it exists.",
-            "The next complete resync removes it. So does:\n  cairn snapshot delete "
+            "The next complete resync removes the snapshot. To remove it now:\n  cairn snapshot delete "
                 + view.name()
                 + " "
                 + SnapshotTags.BEFORE_RESYNC);

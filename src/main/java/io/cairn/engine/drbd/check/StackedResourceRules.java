@@ -85,7 +85,7 @@ final class StackedResourceRules {
                     Location.of(upper.name())
                         .named(upper.name() + " on " + String.join(" and ", without)))
                 .saw(
-                    "it exists there with two nodes, directly on a disk",
+                    "an existing two-node resource, directly on a disk",
                     "a new resource, or one with three nodes")
                 .because(
                     "With three nodes, the resource would be stacked on "

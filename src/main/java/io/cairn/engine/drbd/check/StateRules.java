@@ -83,7 +83,7 @@ record StateRules(ResourceView view, Context context) {
         .because(
             "The start of the resource was interrupted, it was disconnected by hand, or DRBD refused the peer (different"
                 + " secret or size). Nothing is replicated, and DRBD does not try to reconnect.",
-            "'cairn apply' reconnects it. If it disconnects again, the kernel log says why:\n  journalctl --dmesg | grep drbd");
+            "'cairn apply' reconnects it. If it disconnects again, the kernel log shows the reason:\n  journalctl --dmesg | grep drbd");
   }
 
   private Finding waiting(String seen) {
@@ -100,7 +100,7 @@ record StateRules(ResourceView view, Context context) {
         .findFirst()
         .map(
             on ->
-                "It is down on %1$s%2$s. 'cairn apply' brings it up there. Why it is, on %1$s:\n  systemctl status %3$s"
+                "The resource is down on %1$s%2$s. 'cairn apply' brings it up. To find the cause, on %1$s:\n  systemctl status %3$s"
                     .formatted(on.node(), on.facts().whatFailed(), DrbdPaths.upUnit(view.name())))
         .orElse(
             "DRBD reconnects automatically once the nodes reach each other. Check the link:\n  ip -brief address");

@@ -225,7 +225,7 @@ public final class DrbdCommands {
           tries=$((tries + 1))
           case $said in *'during resync'*) ;; *) tries=900 ;; esac
           [ "$tries" -lt 900 ] || { printf '%%s\\n' "$said" >&2; exit 1; }
-          progress 'what was added before is still copied'
+          progress 'waiting for the running resync to finish'
           sleep 2
         done"""
             .formatted(resource));

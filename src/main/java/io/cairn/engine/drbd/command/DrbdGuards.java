@@ -25,14 +25,14 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
   /** The configuration as drbdadm reads it names this device. */
   public Guard isReadAsMeant() {
     return Guard.that(
-        "drbdadm reads " + resource + " as " + slot.device() + " of this node",
+        "drbdadm resolves " + resource + " to " + slot.device() + " on this node",
         "[ \"$(drbdadm sh-dev %s)\" = %s ]".formatted(resource, slot.device()));
   }
 
   /** The backing disk that drbdadm would write to is the given disk, after resolving links. */
   public Guard isBackedBy(DevicePath disk) {
     return Guard.that(
-        disk + " is the disk of " + resource,
+        disk + " is the backing disk of " + resource,
         "[ \"$(readlink -f \"$(drbdadm sh-ll-dev %s)\")\" = \"$(readlink -f %s)\" ]"
             .formatted(resource, disk));
   }
@@ -43,7 +43,7 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
         what,
         """
         state=$(sed -n 's/^ *%d: //p' /proc/drbd)
-        case $state in %s) ;; *) echo "it is ${state:-not configured}"; exit 1 ;; esac"""
+        case $state in %s) ;; *) echo "state: ${state:-not configured}"; exit 1 ;; esac"""
             .formatted(slot.minor(), pattern));
   }
 
@@ -103,7 +103,7 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
         "the replica has not changed since it was shown",
         """
         ids=$(drbdadm get-gi %s/0)
-        case $ids in %s[%s]:*) ;; *) echo "its identifiers are $ids"; exit 1 ;; esac"""
+        case $ids in %s[%s]:*) ;; *) echo "generation identifiers: $ids"; exit 1 ;; esac"""
             .formatted(
                 resource,
                 generation.substring(0, generation.length() - 1),
@@ -129,11 +129,11 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
           'done '*) ;;
           'cut '*)
             set -- $verified
-            echo "the comparison was cut off at sector $2 of $(cat /sys/block/drbd%d/size), as by a lost connection."
-            echo "$3 KiB differed up to there; where it is in use they are copied again when the nodes connect."
-            echo 'Of the rest nothing is known: compare again.'
+            echo "online verify was aborted at sector $2 of $(cat /sys/block/drbd%d/size), for example by a lost connection."
+            echo "$3 KiB were out of sync up to that sector; if a node is primary, they are resynced when the nodes reconnect."
+            echo 'The remaining blocks were not verified: run the verify again.'
             exit 1 ;;
-          *) echo 'the kernel does not say that the comparison came to its end: compare again'; exit 1 ;;
+          *) echo 'the kernel log does not show that online verify finished: run the verify again'; exit 1 ;;
         esac"""
             .formatted(lastVerify(), slot.minor()));
   }
@@ -148,7 +148,7 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
         differing=$(awk -v minor=%d: '$1 ~ /^[0-9]+:$/ { mine = ($1 == minor) }
           mine && sub(/.* oos:/, "") { print $1 }' /proc/drbd)
         [ "$differing" -ge "${found:-0}" ] || differing=$found
-        [ "$differing" = 0 ] || { echo "$differing KiB differ; what to do is told by: cairn status"; exit 1; }"""
+        [ "$differing" = 0 ] || { echo "$differing KiB differ; for the next steps, run: cairn status"; exit 1; }"""
             .formatted(lastVerify(), slot.minor()));
   }
 
@@ -193,7 +193,7 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
         """
         [ -e /proc/drbd ] || exit 0
         state=$(sed -n 's/^ *%d: cs://p' /proc/drbd)
-        case $state in ''|Unconfigured*) ;; *) echo "it is $state"; exit 1 ;; esac"""
+        case $state in ''|Unconfigured*) ;; *) echo "connection state: $state"; exit 1 ;; esac"""
             .formatted(slot.minor()));
   }
 
@@ -221,9 +221,9 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
         """
         ids=$(drbdadm get-gi %s/0 < /dev/null)
         case $ids in
-          0000000000000004:*|0000000000000000:*) echo "its identifiers are $ids"; exit 1 ;;
+          0000000000000004:*|0000000000000000:*) echo "generation identifiers: $ids"; exit 1 ;;
           [0-9A-F]*) ;;
-          *) echo "it has none"; exit 1 ;;
+          *) echo "no generation identifiers found"; exit 1 ;;
         esac"""
             .formatted(resource));
   }
@@ -239,9 +239,9 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
         ids=$(drbdadm get-gi %1$s/0 2> /dev/null < /dev/null) || ids=
         case $ids in
           '') found=$(wipefs --no-act --noheadings --output TYPE %2$s)
-              case $found in *drbd*) echo 'its metadata cannot be read'; exit 1 ;; esac ;;
+              case $found in *drbd*) echo 'the DRBD metadata cannot be read'; exit 1 ;; esac ;;
           0000000000000004:0000000000000000:0000000000000000:0000000000000000:*) ;;
-          *) echo "its identifiers are $ids"; exit 1 ;;
+          *) echo "generation identifiers: $ids"; exit 1 ;;
         esac"""
             .formatted(resource, disk));
   }
@@ -253,14 +253,14 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
         ids=$(drbdadm get-gi %s/0)
         case $ids in
           0000000000000004:0000000000000000:0000000000000000:0000000000000000:*) ;;
-          *) echo "its identifiers are $ids"; exit 1 ;;
+          *) echo "generation identifiers: $ids"; exit 1 ;;
         esac"""
             .formatted(resource));
   }
 
   /** The backing disk exists and has the size that the plan saw. */
   public static Guard hasSize(DevicePath disk, Optional<Size> size) {
-    String test = "[ -b %1$s ] || { echo '%1$s is not there'; exit 1; }".formatted(disk);
+    String test = "[ -b %1$s ] || { echo '%1$s is not a block device'; exit 1; }".formatted(disk);
     return size.map(
             seen ->
                 Guard.that(
@@ -268,7 +268,7 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
                     """
                     %s
                     size=$(blockdev --getsize64 %s)
-                    [ "$size" = %d ] || { echo "it has $((size / 512)) sectors"; exit 1; }"""
+                    [ "$size" = %d ] || { echo "the disk has $((size / 512)) sectors"; exit 1; }"""
                         .formatted(test, disk, seen.bytes())))
         .orElseGet(() -> Guard.that(disk + " exists", test));
   }
@@ -276,7 +276,7 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
   /** The backing disk has no known signature. */
   public static Guard isWithoutSignature(DevicePath disk) {
     return Guard.that(
-        disk + " carries no signature",
+        disk + " has no signature",
         """
         found=$(wipefs --no-act --noheadings --output TYPE,UUID,LABEL %s)
         [ -z "$found" ] || { echo "found: $found"; exit 1; }"""
@@ -300,7 +300,7 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
         "this kernel's DRBD module is version 8.4",
         """
         version=$(cat /sys/module/drbd/version 2>/dev/null || modinfo --field version drbd)
-        case $version in 8.4.*) ;; *) echo "it is ${version:-not there}"; exit 1 ;; esac""");
+        case $version in 8.4.*) ;; *) echo "module version: ${version:-not installed}"; exit 1 ;; esac""");
   }
 
   /** The file exists and is not empty. */

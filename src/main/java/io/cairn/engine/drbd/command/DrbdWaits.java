@@ -23,7 +23,7 @@ public record DrbdWaits(LayerName resource, int minor) {
             $1 ~ /^[0-9]+:$/ { mine = ($1 == minor) }
             mine && / lo:0 pe:0 ua:[0-9]+ ap:0 / { quiet = 1 }
             END { exit !quiet }' /proc/drbd; do
-          [ $(($(date +%%s) - begun)) -lt 20 ] || { echo 'writes are still on their way' >&2; exit 1; }
+          [ $(($(date +%%s) - begun)) -lt 20 ] || { echo 'writes are still in flight' >&2; exit 1; }
           sleep 0.2
         done"""
             .formatted(minor));
@@ -54,7 +54,7 @@ public record DrbdWaits(LayerName resource, int minor) {
           state=$(sed -n 's/^ *%d: //p' /proc/drbd)
           case $state in *' ro:'*/Unknown' ds:'*) break ;; esac
           [ $(($(date +%%s) - begun)) -lt 60 ] || break
-          progress "the other node still seems to answer: ${state%%%% *}"
+          progress "the peer still appears connected: ${state%%%% *}"
           sleep 1
         done"""
             .formatted(minor));
@@ -72,11 +72,11 @@ public record DrbdWaits(LayerName resource, int minor) {
           state=$(sed -n 's/^ *%1$d: //p' /proc/drbd)
           case $state in cs:StandAlone*) begun=0 ;; *' ro:'*/Unknown*) ;; *) break ;; esac
           [ $(($(date +%%s) - begun)) -lt 180 ] || {
-            echo "not connected: ${state%%%% *}. One of the nodes may have refused the other. The kernel's last words here:" >&2
+            echo "not connected: ${state%%%% *}. One of the nodes may have refused the other. Last kernel messages on this node:" >&2
             %2$s >&2
             exit 1
           }
-          progress "waiting for the other node: ${state%%%% *}"
+          progress "waiting for the peer: ${state%%%% *}"
           sleep 1
         done"""
             .formatted(minor, KernelLog.last(resource, minor)));

@@ -120,7 +120,7 @@ public record BackingDiskRename(ResourceView view, Context context) {
         "the backing disk is attached as " + disk(node),
         """
         disk=$(%s)
-        [ "$disk" = %s ] || { echo "it is $disk"; exit 1; }"""
+        [ "$disk" = %s ] || { echo "the attached disk is $disk"; exit 1; }"""
             .formatted(attached(view.name()), Shell.quote(disk(node))));
   }
 
@@ -128,20 +128,22 @@ public record BackingDiskRename(ResourceView view, Context context) {
   public Optional<String> whyNot() {
     String name = view.name().text();
     if (!view.isWhole()) {
-      return Optional.of(name + " on it, and not all of its nodes answer");
+      return Optional.of(name + " uses the volume, and not all of its nodes answer");
     }
     if (view.seen().stream().anyMatch(ResourceView.OnNode::isStandAlone)) {
-      return Optional.of(name + " on it, which is StandAlone");
+      return Optional.of(name + " uses the volume, and is StandAlone");
     }
     if (!(InitialSync.of(view) instanceof InitialSync.NotNeeded)
         || ReplicaRebuild.of(view).isPresent()) {
-      return Optional.of(name + " on it, which still needs a full resync");
+      return Optional.of(name + " uses the volume, and still needs a full resync");
     }
     DrbdGrowth growth = new DrbdGrowth(view, context);
     boolean grows =
         growth.grown().isPresent()
             || view.nodes().stream().anyMatch(growth::isDiskToGrow)
             || view.everywhere().stream().anyMatch(on -> on.known().growing().isPresent());
-    return grows ? Optional.of(name + " on it, which is also to grow") : Optional.empty();
+    return grows
+        ? Optional.of(name + " uses the volume, and has a pending resize")
+        : Optional.empty();
   }
 }

@@ -131,7 +131,7 @@ public record DrbdGrowth(ResourceView view, Context context) {
 
   private Step settle(NodeName primary) {
     return Step.layer(view.name(), "settle", primary)
-        .says("Wait until both replicas are in sync", "a resource is only resized while they are")
+        .says("Wait until both replicas are in sync", "a resize requires both replicas in sync")
         .mark(PlanSymbol.CHANGE)
         .runs(view.waits().connection(), view.waits().sync())
         .check(view.guards().isUpToDateOnBoth())
@@ -184,7 +184,7 @@ public record DrbdGrowth(ResourceView view, Context context) {
         disk + " has space for " + grown,
         """
         size=$(blockdev --getsize64 %1$s)
-        [ "$size" -ge %2$d ] || { echo "it has $size bytes"; exit 1; }"""
+        [ "$size" -ge %2$d ] || { echo "the disk has $size bytes"; exit 1; }"""
             .formatted(Shell.quote(disk.text()), grown.bytes()));
   }
 
@@ -197,7 +197,7 @@ public record DrbdGrowth(ResourceView view, Context context) {
         """
         tries=0
         while %1$s; [ "$size" -lt %2$d ] && [ "$tries" -lt 120 ]; do
-          progress "it has $size bytes"
+          progress "the DRBD device has $size bytes"
           tries=$((tries + 1))
           sleep 1
         done"""
@@ -207,7 +207,7 @@ public record DrbdGrowth(ResourceView view, Context context) {
   private Guard hasSize(Size grown) {
     return Guard.that(
         view.slot().device() + " has " + grown + ", within " + SLACK,
-        "%s\n[ \"$size\" -ge %d ] || { echo \"it has $size bytes\"; exit 1; }"
+        "%s\n[ \"$size\" -ge %d ] || { echo \"the DRBD device has $size bytes\"; exit 1; }"
             .formatted(measuredSize(), least(grown)));
   }
 

@@ -48,8 +48,8 @@ sealed interface InitialSync {
     return switch (one.known().disk().blankness()) {
       case BackingContent.Zero _, BackingContent.Fresh _ -> List.of();
       case BackingContent.Unproven(var why) -> List.of(one.node() + ": " + why);
-      case BackingContent.Carries(var what) -> List.of(one.node() + ": it carries " + what);
-      case BackingContent.NotAsked _ -> List.of(one.node() + ": it could not be read");
+      case BackingContent.Carries(var what) -> List.of(one.node() + ": the disk contains " + what);
+      case BackingContent.NotAsked _ -> List.of(one.node() + ": the disk could not be read");
     };
   }
 }

@@ -62,7 +62,7 @@ public record MetadataOffsetMarker(ResourceView view, Context context) {
         .forEach(
             node ->
                 steps.add(
-                    noting(node, "it would come up here if " + holder + " failed")
+                    noting(node, "the resource would come up here if " + holder + " failed")
                         .carries(
                             holder, Command.exec("cat", DrbdPaths.growing(view.name())), put("cat"))
                         .needs(noted(holder))
@@ -151,7 +151,7 @@ public record MetadataOffsetMarker(ResourceView view, Context context) {
     return Command.script(
         """
         command -v dmsetup > /dev/null || { echo 'dmsetup is missing: apt-get install dmsetup' >&2; exit 1; }
-        # how large the disk was, until DRBD is told that it is larger: its metadata are at that end
+        # record the disk size: the metadata stays at the old end until DRBD is resized
         if drbdmeta --force - v08 %1$s internal get-gi > /dev/null 2>&1 < /dev/null; then
           mkdir -p %3$s
           printf '%%s %%s\\n' %1$s "$(blockdev --getsize64 %1$s)" > %2$s.new
@@ -159,7 +159,7 @@ public record MetadataOffsetMarker(ResourceView view, Context context) {
           mv -f %2$s.new %2$s
           sync %3$s
         elif [ ! -s %2$s ]; then
-          echo "no metadata at the end of %1$s, and nothing says why" >&2
+          echo "no metadata at the end of %1$s, and no earlier offset is recorded" >&2
           exit 1
         fi"""
             .formatted(path, DrbdPaths.growing(view.name()), DrbdPaths.ROLES));

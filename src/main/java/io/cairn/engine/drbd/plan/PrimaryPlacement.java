@@ -210,7 +210,7 @@ public final class PrimaryPlacement {
     return Step.layer(view.name(), "adopt", primary.node())
         .says(
             "Keep this node primary across a reboot",
-            "the node is primary, but its unit or mark does not say so")
+            "the node is primary, but its unit is inactive or its mark is not up to date")
         .mark(PlanSymbol.CHANGE)
         .guard(view.guards().isPrimary())
         .runs(marking)

@@ -101,7 +101,7 @@ final class ResourceSetup {
 
   private Step makeSecret(NodeName node) {
     return Step.layer(view.name(), "secret", node)
-        .says("Generate the shared secret for peer authentication", "there is none")
+        .says("Generate the shared secret for peer authentication", "no secret exists yet")
         .runs(DrbdCommands.secret(view.name()).make())
         .check(DrbdGuards.isWritten(DrbdPaths.secret(view.name())))
         .needs(Condition.node("packages", node))
@@ -111,7 +111,7 @@ final class ResourceSetup {
 
   private Step carrySecret(NodeName from, NodeName to) {
     return Step.layer(view.name(), "secret", to)
-        .says("Copy the shared secret from " + from, "this node has none, or another one")
+        .says("Copy the shared secret from " + from, "this node has no secret, or a different one")
         .carries(
             from, DrbdCommands.secret(view.name()).read(), DrbdCommands.secret(view.name()).write())
         .check(DrbdGuards.isWritten(DrbdPaths.secret(view.name())))
@@ -312,7 +312,7 @@ final class ResourceSetup {
     return ReplicaRebuild.of(view)
         .filter(rebuild -> rebuild.to().equals(on))
         .map(rebuild -> rebuild.why() + "; the replica is resynced from " + rebuild.from().node())
-        .orElse("there is none");
+        .orElse("the disk has no metadata");
   }
 
   private List<Guard> blank(ResourceView.OnNode on, DevicePath disk) {

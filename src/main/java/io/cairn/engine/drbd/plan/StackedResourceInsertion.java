@@ -158,7 +158,7 @@ public record StackedResourceInsertion(ResourceView view, Context context) {
     if (growth.grown().isPresent() || pair().stream().anyMatch(growth::isDiskToGrow)) {
       return Optional.of(
           new Shrinking.Refused(
-              lower().name() + " is also to grow, which has to be done first.",
+              lower().name() + " has a pending resize, which must be applied first.",
               "Revert this change and apply, so that the layer grows. Then make this change again."));
     }
     return shrinking() instanceof Shrinking.Refused refused

@@ -43,7 +43,7 @@ public record DrbdFacts(NodeFacts node) {
 
   private static Seen<ProcDrbd> proc(NodeFacts node) {
     return switch (node.reply(PROC_PROBE).orElse(null)) {
-      case null -> new Seen.Unknown<>("not asked");
+      case null -> new Seen.Unknown<>("not probed");
       case Reply(int exit, String out, _) when exit == 0 -> new Seen.Present<>(ProcDrbd.parse(out));
       case Reply(int exit, _, _) when exit == 3 -> new Seen.Missing<>();
       case Reply(_, _, String err) -> new Seen.Unknown<>(err.strip());

@@ -137,7 +137,7 @@ public record ResourceFacts(
   private static Disk notMade(Optional<Size> size, BackingContent below) {
     BackingContent blankness =
         below instanceof BackingContent.Carries(var what)
-            ? new BackingContent.Unproven("the disk below it carries " + what)
+            ? new BackingContent.Unproven("the underlying disk contains " + what)
             : below;
     return new Disk(
         Optional.empty(), size, List.of(), new Metadata.None(), blankness, Optional.empty());

@@ -52,7 +52,7 @@ public record ResyncRate(long kibibytes, long reserved, String why) {
     Optional<Size> declared = line.rate();
     if (declared.isPresent()) {
       long kibibytes = Math.max(1, declared.get().bytes() / 1024);
-      return new ResyncRate(kibibytes, tenth(kibibytes, link), "as the cluster file says");
+      return new ResyncRate(kibibytes, tenth(kibibytes, link), "as declared in the cluster file");
     }
     return switch (link) {
       case LAN -> {
@@ -132,7 +132,7 @@ public record ResyncRate(long kibibytes, long reserved, String why) {
     Optional<Size> read =
         new DrbdFacts(facts).resource(resource.name()).flatMap(known -> known.disk().readRate());
     if (read.isPresent()) {
-      return new Bound(read.get(), "what the disk of " + node + " reads");
+      return new Bound(read.get(), "the read speed of the disk of " + node);
     }
     boolean turns =
         facts

@@ -75,7 +75,7 @@ class ReplicaRulesTest {
     assertThat(discard.guards().stream().map(Guard::what))
         .contains(
             "the replica has not changed since it was shown",
-            "/dev/disk/by-id/virtio-store1 is the disk of r0");
+            "/dev/disk/by-id/virtio-store1 is the backing disk of r0");
   }
 
   private static Stack inState(String state, String flags) {
@@ -185,7 +185,7 @@ class ReplicaRulesTest {
         .reply(DrbdFacts.NODE_PROBE, answer + "failed networking.service\n")
         .reply(DrbdFacts.PROC_PROBE, new Reply(0, "version: 8.4.11 (api:1/proto:86-101)\n", ""));
     assertThat(ENGINE.check(stack.context()).getFirst().correction())
-        .startsWith("It is down on n2: networking.service has failed.");
+        .startsWith("The resource is down on n2: networking.service has failed.");
     Step up =
         ENGINE.plan(stack.context()).stream()
             .filter(step -> step.id().equals("r0/up@n2"))

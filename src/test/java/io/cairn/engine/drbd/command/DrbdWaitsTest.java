@@ -74,8 +74,8 @@ class DrbdWaitsTest {
             new ScriptedNode.Ran(
                 1,
                 """
-                ... waiting for the other node: cs:WFConnection
-                not connected: cs:StandAlone. One of the nodes may have refused the other. The kernel's last words here:
+                ... waiting for the peer: cs:WFConnection
+                not connected: cs:StandAlone. One of the nodes may have refused the other. Last kernel messages on this node:
                 14:05 kernel: drbd r0: Authentication of peer failed
                 """));
   }

@@ -52,8 +52,8 @@ class VerifyTest {
                 """);
     assertThat(ran.exit()).isEqualTo(1);
     assertThat(ran.said())
-        .startsWith("the comparison was cut off at sector 52736")
-        .contains("\n8 KiB differed up to there;");
+        .startsWith("online verify was aborted at sector 52736")
+        .contains("\n8 KiB were out of sync up to that sector;");
   }
 
   @Test
@@ -67,6 +67,7 @@ class VerifyTest {
         DONE.replace(
             "[ 99.7]", "[ 98.1] block drbd0: Out of sync: start=0, size=8 (sectors)\n[ 99.7]");
     assertThat(asked(GUARDS.hasNoDifference(), log))
-        .isEqualTo(new ScriptedNode.Ran(1, "4 KiB differ; what to do is told by: cairn status\n"));
+        .isEqualTo(
+            new ScriptedNode.Ran(1, "4 KiB differ; for the next steps, run: cairn status\n"));
   }
 }
