@@ -36,7 +36,7 @@ record DiskCommands(DevicePath disk) {
         """
         start=0 room=0 free=2048
         while read -r from size; do
-          [ -n "$from" ] || { echo "its partitions could not be read" >&2; exit 1; }
+          [ -n "$from" ] || { echo "the partition table could not be read" >&2; exit 1; }
           [ $((from - free)) -le "$room" ] || { start=$free room=$((from - free)); }
           free=$(((from + size + 2047) / 2048 * 2048))
         done <<CAIRN_PARTS
@@ -110,10 +110,10 @@ record DiskCommands(DevicePath disk) {
                 disk=$(readlink --canonicalize @disk@)
                 on=/sys/class/block/${disk##*/}
                 seen=$(cat "$on/${part##*/}/start" "$on/${part##*/}/size" | tr '\\n' ' ')
-                [ "$seen" = '@start@ @sectors@ ' ] || { echo "it is $part, from sector and of sectors: $seen"; exit 1; }
+                [ "$seen" = '@start@ @sectors@ ' ] || { echo "start and size of $part, in sectors: $seen"; exit 1; }
                 for other in "$on"/*/start; do
                   at=$(cat "$other")
-                  [ "$at" -le @start@ ] || [ "$at" -ge @until@ ] || { echo "$other is $at"; exit 1; }
+                  [ "$at" -le @start@ ] || [ "$at" -ge @until@ ] || { echo "another partition starts at sector $at: $other"; exit 1; }
                 done\
                 """)
             .with("partition", PartitionName.device(layer).text())
@@ -187,9 +187,9 @@ record DiskCommands(DevicePath disk) {
         """
         part=$(readlink --canonicalize %1$s)
         disk=$(readlink --canonicalize %2$s)
-        [ -e /sys/class/block/"${disk##*/}/${part##*/}"/partition ] || { echo "it is $part"; exit 1; }
+        [ -e /sys/class/block/"${disk##*/}/${part##*/}"/partition ] || { echo "the name resolves to $part"; exit 1; }
         start=$(cat /sys/class/block/"${part##*/}"/start)
-        [ $((start * 512 %% 1048576)) = 0 ] || { echo "it starts at sector $start"; exit 1; }%3$s\
+        [ $((start * 512 %% 1048576)) = 0 ] || { echo "the partition starts at sector $start"; exit 1; }%3$s\
         """
             .formatted(Shell.quote(PartitionName.device(layer).text()), quoted(), size));
   }

@@ -59,7 +59,7 @@ final class FileSystemCommands {
     return Command.script(
         "if "
             + on.holdsOurs()
-            + "; then progress 'the file system is there already'\nelse "
+            + "; then progress 'the file system already exists'\nelse "
             + make.toShell()
             + "; fi");
   }
@@ -98,7 +98,7 @@ final class FileSystemCommands {
         """
         if ! systemctl stop -- %1$s || mountpoint --quiet -- %2$s; then
           echo "%3$s is in use by:" >&2
-          fuser --verbose --mount %2$s >&2 || echo 'no process that fuser can see' >&2
+          fuser --verbose --mount %2$s >&2 || echo 'fuser found no process' >&2
           exit 1
         fi"""
             .formatted(Shell.quote(unit(layer)), path, layer.mount()));

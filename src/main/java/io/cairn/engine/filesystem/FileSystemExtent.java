@@ -182,16 +182,16 @@ record FileSystemExtent(Optional<Size> now, Optional<Size> least) {
           case EXT4 ->
               """
               set -- $(dumpe2fs -h %1$s 2> /dev/null | awk -F ': *' '/^Block count:/ { n = $2 } /^Block size:/ { s = $2 } /^Filesystem state:/ { t = $2 } END { printf "%%.0f %%s\\n", n * s, t }')
-              [ "$1" -gt 0 ] || { echo 'it does not say how large it is'; exit 1; }
-              [ "$1" -le %2$d ] || { echo "it takes $1 bytes"; exit 1; }
-              case $* in *error*) echo "it is to be checked: $*"; exit 1 ;; esac"""
+              [ "$1" -gt 0 ] || { echo 'the size of the file system cannot be read'; exit 1; }
+              [ "$1" -le %2$d ] || { echo "the file system size is $1 bytes"; exit 1; }
+              case $* in *error*) echo "the file system has errors and needs e2fsck: $*"; exit 1 ;; esac"""
                   .formatted(Shell.quote(device.text()), size.bytes());
           case BTRFS ->
               """
               set -- $(btrfs inspect-internal dump-super %1$s | awk '$1 == "num_devices" { n = $2 } $1 == "total_bytes" { t = $2 } $1 == "dev_item.total_bytes" { d = $2 } END { print n + 0, t + 0 == 0 ? 0 : t, d + 0 == 0 ? 0 : d }')
-              [ "$1" = 1 ] || { echo "it lies on $1 devices"; exit 1; }
-              [ "$2" -gt 0 ] && [ "$3" -gt 0 ] || { echo 'it does not say how large it is'; exit 1; }
-              [ "$2" -le %2$d ] && [ "$3" -le %2$d ] || { echo "it takes $2 bytes, $3 of its device"; exit 1; }"""
+              [ "$1" = 1 ] || { echo "the file system spans $1 devices"; exit 1; }
+              [ "$2" -gt 0 ] && [ "$3" -gt 0 ] || { echo 'the size of the file system cannot be read'; exit 1; }
+              [ "$2" -le %2$d ] && [ "$3" -le %2$d ] || { echo "the file system size is $2 bytes, $3 on this device"; exit 1; }"""
                   .formatted(Shell.quote(device.text()), size.bytes());
           case GFS2 ->
               throw new IllegalStateException(
@@ -199,8 +199,8 @@ record FileSystemExtent(Optional<Size> now, Optional<Size> least) {
           case XFS ->
               """
               takes=$(%s)
-              [ "$takes" -gt 0 ] || { echo 'it does not say how large it is'; exit 1; }
-              [ "$takes" -le %d ] || { echo "it takes $takes bytes"; exit 1; }"""
+              [ "$takes" -gt 0 ] || { echo 'the size of the file system cannot be read'; exit 1; }
+              [ "$takes" -le %d ] || { echo "the file system size is $takes bytes"; exit 1; }"""
                   .formatted(size(layer, Shell.quote(device.text())), size.bytes());
         });
   }

@@ -112,7 +112,7 @@ record FileSystemFacts(NodeFacts node, Map<String, DeviceSignature> contents) {
         .map(
             kernelPath ->
                 contents.getOrDefault(
-                    kernelPath, new DeviceSignature.Unknown("the survey did not ask")));
+                    kernelPath, new DeviceSignature.Unknown("not probed")));
   }
 
   /**
@@ -127,7 +127,7 @@ record FileSystemFacts(NodeFacts node, Map<String, DeviceSignature> contents) {
   MountPoint point(LayerName layer) {
     Optional<Reply> reply = node.reply(FileSystemProbes.point(layer));
     if (reply.isEmpty()) {
-      return new MountPoint.Unknown("the survey did not ask");
+      return new MountPoint.Unknown("not probed");
     }
     List<String> lines =
         reply.get().out().lines().filter(line -> !OF_THE_UNIT.matcher(line).matches()).toList();

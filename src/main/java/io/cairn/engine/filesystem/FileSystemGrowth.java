@@ -102,7 +102,7 @@ record FileSystemGrowth(
                 """
                 size=$(%s)
                 device=$(blockdev --getsize64 %s)
-                [ $((device - size)) -le %d ] || { echo "it has $size bytes of $device"; exit 1; }"""
+                [ $((device - size)) -le %d ] || { echo "the file system has $size bytes, the device $device"; exit 1; }"""
                     .formatted(
                         bytes(layer, "\"$(" + source(layer) + ")\""),
                         Shell.quote(guards.device().text()),

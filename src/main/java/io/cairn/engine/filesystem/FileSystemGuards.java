@@ -151,7 +151,7 @@ record FileSystemGuards(Layer.FileSystem layer, NodeName node, DevicePath device
   private String found() {
     return """
         found=$(wipefs --no-act --noheadings --output TYPE,LABEL,UUID -- %1$s)
-        blkid --probe --output full -- %1$s > /dev/null || [ $? = 2 ] || { echo "blkid is not sure"; exit 1; }
+        blkid --probe --output full -- %1$s > /dev/null || [ $? = 2 ] || { echo "blkid failed, or found conflicting signatures"; exit 1; }
         """
         .formatted(quoted());
   }

@@ -190,8 +190,8 @@ record ArrayGrowth(RaidView view, Context context) {
         """
         %s
         while [ "$(cat "$md/resync_start")" != none ] || [ "$(cat "$md/sync_action")" != idle ]; do
-          [ "$(cat "$md/degraded")" = 0 ] || { echo 'a member is lost' >&2; exit 1; }
-          progress "$(cat "$md/sync_completed") sectors are equal, $(cat "$md/sync_speed") KiB/s"
+          [ "$(cat "$md/degraded")" = 0 ] || { echo 'the array is degraded' >&2; exit 1; }
+          progress "$(cat "$md/sync_completed") sectors resynced, $(cat "$md/sync_speed") KiB/s"
           sleep 2
         done"""
             .formatted(RaidGuards.sysfs(view)));
@@ -203,7 +203,7 @@ record ArrayGrowth(RaidView view, Context context) {
         """
         %s
         start=$(cat "$md/resync_start") bitmap=$(cat "$md/bitmap/location")
-        [ "$start" = none ] && [ "$bitmap" != none ] || { echo "equal up to $start, bitmap $bitmap"; exit 1; }"""
+        [ "$start" = none ] && [ "$bitmap" != none ] || { echo "resync position $start, bitmap $bitmap"; exit 1; }"""
             .formatted(RaidGuards.sysfs(view)));
   }
 
@@ -222,7 +222,7 @@ record ArrayGrowth(RaidView view, Context context) {
           room=$((($(cat "$member/block/size") - $(cat "$member/offset")) * 512))
           [ "$room" -ge "${least:=$room}" ] || least=$room
         done
-        [ $((least - used)) -lt %d ] || { echo "it has $used bytes of $least"; exit 1; }"""
+        [ $((least - used)) -lt %d ] || { echo "the array uses $used of $least bytes per member"; exit 1; }"""
             .formatted(RaidGuards.sysfs(view), LEAST.bytes()));
   }
 }

@@ -53,7 +53,7 @@ final class DataOffsetReserve {
         for member in "$md"/dev-*/block; do
           disk=$(readlink -f "$member"); disk=/dev/${disk##*/}
           room=$(mdadm --examine "$disk" | sed -n 's/^ *Unused Space : before=\\([0-9]*\\) sectors.*/\\1/p')
-          [ "${room:-0}" -ge %d ] || { echo "$disk has ${room:-no} sectors of room"; exit 1; }
+          [ "${room:-0}" -ge %d ] || { echo "$disk has ${room:-no} unused sectors before the data offset"; exit 1; }
         done"""
             .formatted(RaidGuards.sysfs(view), needed.bytes() / 512));
   }

@@ -118,7 +118,7 @@ record MemberReplacement(RaidView view, Context context) {
     return Guard.that(
         view.fullName() + " is degraded",
         RaidGuards.sysfs(view)
-            + "\n[ \"$(cat \"$md/degraded\")\" -gt 0 ] || { echo 'it lacks none'; exit 1; }");
+            + "\n[ \"$(cat \"$md/degraded\")\" -gt 0 ] || { echo 'no member is missing'; exit 1; }");
   }
 
   // mdadm 4.4 refuses a name with a colon for --manage, and the array's link has one
@@ -142,7 +142,7 @@ record MemberReplacement(RaidView view, Context context) {
         %s
         kernel=$(readlink -f %s)
         state=$(cat "$md/dev-${kernel##*/}/state") || exit 1
-        case $state in *faulty*) echo "it is $state"; exit 1 ;; esac"""
+        case $state in *faulty*) echo "member state: $state"; exit 1 ;; esac"""
             .formatted(RaidGuards.sysfs(view), Shell.quote(member.path().text())));
   }
 

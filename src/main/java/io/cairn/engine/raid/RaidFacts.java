@@ -43,7 +43,7 @@ record RaidFacts(
 
   private static Optional<String> why(Optional<Reply> reply) {
     if (reply.isEmpty()) {
-      return Optional.of("not asked");
+      return Optional.of("not probed");
     }
     return reply.filter(r -> !r.ok()).map(r -> "exit " + r.exit() + ": " + r.err().strip());
   }
@@ -72,6 +72,6 @@ record RaidFacts(
 
   /** The content of the member that was probed at that path. */
   MemberContent content(String path) {
-    return contents.getOrDefault(path, new MemberContent.Unknown("not asked"));
+    return contents.getOrDefault(path, new MemberContent.Unknown("not probed"));
   }
 }

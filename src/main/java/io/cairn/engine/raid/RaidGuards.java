@@ -24,7 +24,7 @@ record RaidGuards(RaidView view) {
     return Guard.that(
         view.fullName() + " is not degraded",
         sysfs(view)
-            + "\nlacks=$(cat \"$md/degraded\")\n[ \"$lacks\" = 0 ] || { echo \"it lacks $lacks\"; exit 1; }");
+            + "\nlacks=$(cat \"$md/degraded\")\n[ \"$lacks\" = 0 ] || { echo \"missing members: $lacks\"; exit 1; }");
   }
 
   /**
@@ -37,7 +37,7 @@ record RaidGuards(RaidView view) {
         """
         %s
         case $(cat "$md/raid_disks") in *'('*) ;; *) exit 0 ;; esac
-        [ "$(cat "$md/sync_action")" = reshape ] || { echo 'what has moved reads as something else'; exit 1; }"""
+        [ "$(cat "$md/sync_action")" = reshape ] || { echo 'the reshape is stalled: reads of relocated blocks return wrong data'; exit 1; }"""
             .formatted(sysfs(view)));
   }
 
@@ -45,7 +45,7 @@ record RaidGuards(RaidView view) {
   Guard isAbsent() {
     return Guard.that(
         "array " + view.fullName() + " does not exist",
-        "[ ! -e %1$s ] || { echo \"it is $(readlink -f %1$s)\"; exit 1; }".formatted(device()));
+        "[ ! -e %1$s ] || { echo \"already exists as $(readlink -f %1$s)\"; exit 1; }".formatted(device()));
   }
 
   /** The creation was started and never finished, so no layer can be using the array. */
@@ -63,7 +63,7 @@ record RaidGuards(RaidView view) {
         member + " holds no data",
         """
         offset=$(mdadm --examine %1$s | sed -n 's/^ *Data Offset : \\([0-9]*\\) sectors$/\\1/p')
-        [ -n "$offset" ] || { echo 'where its data begins is not known'; exit 1; }
+        [ -n "$offset" ] || { echo 'the data offset is unknown'; exit 1; }
         cmp --bytes=1048576 --ignore-initial=$((offset * 512)):0 %1$s /dev/zero"""
             .formatted(Shell.quote(member.text())));
   }
@@ -85,13 +85,13 @@ record RaidGuards(RaidView view) {
     return Guard.that(
         view.fullName() + " is a " + view.layer().type() + " of the declared members",
         """
-        [ -b %1$s ] || { echo 'it is not there'; exit 1; }
+        [ -b %1$s ] || { echo 'the array device does not exist'; exit 1; }
         md=$(readlink -f %1$s); md=/sys/block/${md##*/}/md
         level=$(cat "$md/level") || exit 1
-        [ "$level" = %2$s ] || { echo "it is a $level"; exit 1; }
+        [ "$level" = %2$s ] || { echo "the RAID level is $level"; exit 1; }
         has=$(for member in "$md"/dev-*/block; do kernel=$(readlink -f "$member"); echo "${kernel##*/}"; done | sort | tr '\\n' ' ')
         wanted=$(for path in %3$s; do kernel=$(readlink -f "$path"); echo "${kernel##*/}"; done | sort | tr '\\n' ' ')
-        [ "$has" = "$wanted" ] || { echo "its members are $has"; exit 1; }"""
+        [ "$has" = "$wanted" ] || { echo "members: $has"; exit 1; }"""
             .formatted(device(), view.layer().level().word(), paths()));
   }
 
@@ -101,7 +101,7 @@ record RaidGuards(RaidView view) {
         view.device() + " is array " + uuid,
         """
         uuid=$(mdadm --detail --export %s | sed -n 's/^MD_UUID=//p')
-        [ "$uuid" = %s ] || { echo "it is ${uuid:-not there}"; exit 1; }"""
+        [ "$uuid" = %s ] || { echo "array UUID: ${uuid:-none}"; exit 1; }"""
             .formatted(device(), uuid));
   }
 
@@ -111,7 +111,7 @@ record RaidGuards(RaidView view) {
         member + " is a member of array " + uuid,
         """
         uuid=$(mdadm --examine --export %s | sed -n 's/^MD_UUID=//p')
-        [ "$uuid" = %s ] || { echo "it belongs to ${uuid:-none}"; exit 1; }"""
+        [ "$uuid" = %s ] || { echo "array UUID in the superblock: ${uuid:-none}"; exit 1; }"""
             .formatted(Shell.quote(member.text()), uuid));
   }
 

@@ -112,7 +112,8 @@ record RaidStates(Layer.Raid layer, Context context) {
           .append(", failed: ")
           .append(String.join(", ", array.faulty().stream().map(view::declaredName).toList()));
     }
-    waiting(array).ifPresent(it -> detail.append(", %s waits for the first write".formatted(it)));
+    waiting(array)
+        .ifPresent(it -> detail.append(", %s pending until the first write".formatted(it)));
     return detail.toString();
   }
 

@@ -164,7 +164,7 @@ record Reshape(RaidView view, Context context, MdArray array, List<RaidView.Memb
         still=0
         while [ "$(cat "$md/reshape_position")" != none ]; do
           case $(cat "$md/sync_action") in reshape) still=0 ;; *) still=$((still + 1)) ;; esac
-          [ "$still" -lt 60 ] || { echo "it stands still at sector $(cat "$md/reshape_position")" >&2; exit 1; }
+          [ "$still" -lt 60 ] || { echo "the reshape is stalled at sector $(cat "$md/reshape_position")" >&2; exit 1; }
           progress "$(cat "$md/sync_completed") sectors, $(cat "$md/sync_speed") KiB/s"
           sleep 2
         done
@@ -178,7 +178,7 @@ record Reshape(RaidView view, Context context, MdArray array, List<RaidView.Memb
         """
         %s
         has=$(cat "$md/raid_disks")
-        [ "$has" = %d ] || { echo "of $has"; exit 1; }"""
+        [ "$has" = %d ] || { echo "the array has $has members"; exit 1; }"""
             .formatted(RaidGuards.sysfs(view), count));
   }
 
@@ -189,7 +189,7 @@ record Reshape(RaidView view, Context context, MdArray array, List<RaidView.Memb
         """
         %s
         has=$(cat "$md/raid_disks") size=$(($(cat "${md%%/md}/size") * 512))
-        [ "$has" = %d ] && [ "$size" -ge %d ] || { echo "of $has, with $size bytes"; exit 1; }"""
+        [ "$has" = %d ] && [ "$size" -ge %d ] || { echo "the array has $has members and $size bytes"; exit 1; }"""
             .formatted(RaidGuards.sysfs(view), view.members().size(), grown().bytes()));
   }
 }

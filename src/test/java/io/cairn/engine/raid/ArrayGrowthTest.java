@@ -246,7 +246,8 @@ class ArrayGrowthTest {
         .satisfies(
             state ->
                 assertThat(state.detail())
-                    .isEqualTo("/dev/md127, 4 of 4 members, reshape waits for the first write"));
+                    .isEqualTo(
+                        "/dev/md127, 4 of 4 members, reshape pending until the first write"));
   }
 
   @Test

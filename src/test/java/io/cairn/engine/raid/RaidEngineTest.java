@@ -503,7 +503,9 @@ class RaidEngineTest {
     assertThat(state(stack))
         .extracting(LayerState::health, LayerState::role, LayerState::detail)
         .containsExactly(
-            Health.BUSY, "resync", "/dev/md127, 2 of 2 members, resync waits for the first write");
+            Health.BUSY,
+            "resync",
+            "/dev/md127, 2 of 2 members, resync pending until the first write");
   }
 
   @Test

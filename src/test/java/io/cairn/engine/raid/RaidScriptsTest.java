@@ -236,7 +236,8 @@ class RaidScriptsTest {
         [ "$2" = /dev/vdb1 ] || { echo '   Unused Space : before=4016 sectors, after=0 sectors'; exit; }
         echo '   Unused Space : before=944 sectors, after=3072 sectors'
         """);
-    assertThat(run(script)).isEqualTo(new Ran(1, "/dev/vdb1 has 944 sectors of room\n"));
+    assertThat(run(script))
+        .isEqualTo(new Ran(1, "/dev/vdb1 has 944 unused sectors before the data offset\n"));
     mdadm("echo 'mdadm: No md superblock detected' >&2; exit 1\n");
     assertThat(run(script).exit()).isEqualTo(1);
   }
