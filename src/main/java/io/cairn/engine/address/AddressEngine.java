@@ -58,7 +58,9 @@ public final class AddressEngine implements Activatable, Monitored {
     return new AddressGuide(address(layer));
   }
 
-  /** The kernel is asked: the unit stays active when a restart of the network drops the address. */
+  /**
+   * Checks the kernel's addresses: the unit stays active when a network restart drops the address.
+   */
   @Override
   public Optional<HealthCheck> healthCheck(Layer layer, Cluster cluster) {
     if (!(cluster.mobility(layer) instanceof Mobility.MovesWith)) {

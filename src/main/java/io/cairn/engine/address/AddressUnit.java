@@ -21,7 +21,7 @@ final class AddressUnit {
     return Units.active(layer, cluster).orElseThrow();
   }
 
-  /** As ip-address(8) takes it: {@code 10.1.0.30/24 dev br0}. */
+  /** The address in ip-address(8) syntax: {@code 10.1.0.30/24 dev br0}. */
   static String onInterface(Layer.Address layer, Cluster cluster) {
     return layer.address() + " dev " + device(layer, cluster);
   }
@@ -74,7 +74,7 @@ final class AddressUnit {
     return ManagedFile.whole(Units.path(name(layer, cluster)), text);
   }
 
-  /** The unit's start commands as shell, for where it is active and the address is gone. */
+  /** The unit's start commands as shell, for when the unit is active but the address is missing. */
   static String restore(Layer.Address layer, Cluster cluster) {
     return start(layer, cluster)
         .replace("$$", "$")
@@ -84,9 +84,9 @@ final class AddressUnit {
         .collect(Collectors.joining(" &&\n      "));
   }
 
-  // Clients wait for this, and arping(8) counts in whole seconds. So its two questions, of which
-  // one may get lost, overlap; and nobody waits for the second that it idles after it has told the
-  // neighbours (iputils 20221126, arping.c, event_loop)
+  // Clients wait for this, and arping(8) counts in whole seconds. So the two duplicate address
+  // probes (one may get lost) overlap, and the unit does not wait for the second that arping idles
+  // after the gratuitous ARP (iputils 20221126, arping.c, event_loop)
   private static String start(Layer.Address layer, Cluster cluster) {
     String address = layer.address().address().toString();
     String device = device(layer, cluster);

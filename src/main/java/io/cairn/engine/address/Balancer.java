@@ -154,8 +154,8 @@ record Balancer(Layer.Address layer, int number, Context context) {
         .build();
   }
 
-  // haproxy(1), and its Configuration Manual of 2.6: a connection that one server does not take
-  // goes to another one
+  // haproxy(1), and its Configuration Manual of 2.6: a connection that one server refuses is
+  // redispatched to another
   private ManagedFile proxy() {
     StringBuilder text =
         new StringBuilder(
@@ -216,7 +216,7 @@ record Balancer(Layer.Address layer, int number, Context context) {
           "    %s daddr %s tcp dport %d redirect to :%d\n"
               .formatted(address.isIpv4() ? "ip" : "ip6", address, port, own(port)));
     }
-    // HAProxy listens on all addresses, and the service sees its clients as a node
+    // HAProxy listens on all addresses, and to the service its clients appear to come from a node
     text.append("  }\n  chain direct {\n    type filter hook input priority filter\n");
     text.append("    ct status dnat accept\n");
     for (int port : layer.balance()) {

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 record SharedAddress(Layer.Address layer, Context context) {
   private static final String HOME = "/usr/local/lib/cairn/address-";
 
-  /** All of that kind, in the order of the file. */
+  /** All shared floating IPs, in the order of the file. */
   private static List<Layer.Address> all(Cluster cluster) {
     return cluster.layers().values().stream()
         .filter(each -> each instanceof Layer.Address && cluster.isShared(each))
@@ -53,7 +53,7 @@ record SharedAddress(Layer.Address layer, Context context) {
     return AddressUnit.name(layer, cluster());
   }
 
-  /** What the survey reads of it, beside its unit. */
+  /** The files that the survey reads for the address, besides its unit. */
   static List<String> files(Layer.Address layer) {
     return List.of(configuration(layer), answers(layer));
   }
@@ -276,7 +276,7 @@ record SharedAddress(Layer.Address layer, Context context) {
         .build();
   }
 
-  /** The nodes that have it just now. */
+  /** The nodes that currently hold the address. */
   List<NodeName> holders() {
     return nodes().stream()
         .filter(

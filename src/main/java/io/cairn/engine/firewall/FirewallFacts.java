@@ -108,7 +108,7 @@ record FirewallFacts(
         .anyMatch(ports -> ports.includes(listener.transport(), listener.port()));
   }
 
-  /** Empty for what only the node itself can reach. */
+  /** Parses a line of ss(8); empty for a listener on the loopback address. */
   private static Optional<Listener> listener(String line) {
     Matcher matcher = LISTENER.matcher(line);
     if (!matcher.matches()

@@ -26,7 +26,7 @@ record FirewallPlanner(NodeName node, Context context) {
 
   private static final String BACK = "cairn-firewall-back";
 
-  /** As long as a change of the network waits for its confirmation, for the same reasons. */
+  /** The same confirmation timeout as for a network change, for the same reasons. */
   private static final int SECONDS = 90;
 
   static final TableWatch WATCH = new TableWatch("firewall", Ruleset.RULES, "inet cairn");

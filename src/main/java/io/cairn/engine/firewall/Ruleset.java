@@ -28,11 +28,11 @@ record Ruleset(SequencedSet<Integer> loginPorts, List<FirewallPorts> openings) {
     return ManagedFile.whole(path, text()).checkedBy("nft", "--check", "-f", ManagedFile.CANDIDATE);
   }
 
-  // DHCP's answers come from who was asked, but to an address that is not there yet (RFC 2131, 4.1;
-  // RFC 8415, 7.2). ICMP tells of packets that are too large, and for IPv6 who is there (RFC 4890).
-  // By number, for a minimal system has no /etc/protocols. The kernel knows nothing of connections
-  // that were there before the first rule that asks for their state: their packets would be dropped
-  // until this side sends one, and DRBD gives up after half a second.
+  // DHCP replies come from the server that was asked, but go to an address that is not configured
+  // yet (RFC 2131, 4.1; RFC 8415, 7.2). ICMP is needed for path MTU discovery and IPv6 neighbor
+  // discovery (RFC 4890). Protocols are given by number, because a minimal system has no
+  // /etc/protocols. Conntrack does not know connections that predate the first stateful rule: their
+  // packets would be dropped until this side sends one, and DRBD times out after half a second.
   private String text() {
     String logins =
         loginPorts.stream().map(String::valueOf).collect(Collectors.joining(", ", "{ ", " }"));
@@ -82,7 +82,7 @@ record Ruleset(SequencedSet<Integer> loginPorts, List<FirewallPorts> openings) {
         : subnet.toString();
   }
 
-  /** Whether that port can still be reached, by somebody at least. */
+  /** Whether the port is still reachable from at least one source. */
   boolean includes(FirewallPorts.Transport transport, int port) {
     return (transport == FirewallPorts.Transport.TCP && loginPorts.contains(port))
         || openings.stream().anyMatch(opening -> opening.includes(transport, port));

@@ -56,7 +56,8 @@ final class BridgeTakeover {
   /**
    * An obstacle that does not depend on the configuration.
    *
-   * @param kinds of interfaces that the program tells from what they carry, besides real ones
+   * @param kinds the kinds of virtual interface whose definition the program keeps separate from
+   *     their addresses, so that they can become a port like a NIC
    */
   static Optional<String> obstacle(
       Link device, DesiredNetwork wanted, NetworkFacts facts, Set<String> kinds) {

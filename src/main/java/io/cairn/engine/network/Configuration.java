@@ -8,19 +8,19 @@ import java.util.SequencedMap;
  * make that program apply new ones. A new program gets its own record here.
  */
 sealed interface Configuration permits Ifupdown, Netplan, Networkd {
-  /** The program that applies it, as {@link NetworkFacts#foreign} names it. */
+  /** The program that applies the configuration, as {@link NetworkFacts#foreign} names it. */
   String program();
 
-  /** Its files by path, with their texts. */
+  /** The contents of the configuration files, by path. */
   SequencedMap<String, String> files();
 
   /** Whether Cairn alone writes that file. */
   boolean isOwn(String path);
 
-  /** A file of it as it is written on the node. */
+  /** One of the configuration files, as it is written on the node. */
   ManagedFile file(String path, String text);
 
-  /** Whether it says anything of that interface. */
+  /** Whether the configuration mentions that interface. */
   boolean names(String device);
 
   /** The files to write for a network that is as declared but not persistent. */
@@ -29,18 +29,21 @@ sealed interface Configuration permits Ifupdown, Netplan, Networkd {
   /** The change for a network that is not as declared. */
   Decision change(Decider asked, Link device);
 
-  /** Shell that comes before the new files of a change. */
+  /** Shell that runs before the new files of a change are written. */
   String before(NodeChange change);
 
-  /** Shell that comes after them. A call of {@code goes_on} restarts the rollback timer. */
+  /**
+   * Shell that runs after the files are written. Calling {@code goes_on} restarts the rollback
+   * timer.
+   */
   String after(NodeChange change);
 
   /** Rollback shell that runs before the former files are restored. */
   String takeDown(NodeChange change);
 
   /**
-   * Rollback shell that runs after that, and restores the former network. Sets {@code missing} if
-   * an interface does not come up.
+   * Rollback shell that runs after the former files are restored, and brings up the former network.
+   * Sets {@code missing} if an interface does not come up.
    */
   String bringBack(NodeChange change);
 

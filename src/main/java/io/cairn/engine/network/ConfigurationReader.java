@@ -25,18 +25,18 @@ record ConfigurationReader(
             .filter(Reply::ok)
             .map(Reply::out)
             .orElse("without ifup\n");
-    // ifupdown2 has the same commands, which answer otherwise
+    // ifupdown2 has the same commands, but they behave differently
     boolean isOther = facts.system().packages().containsKey("ifupdown2");
     return new ConfigurationReader(
         isOther ? "without ifup\n" + out : out, files(out), digests(out));
   }
 
   /**
-   * The one program whose files Cairn writes there. Where two are at work it is ifupdown, and the
-   * interfaces of the other are left to it.
+   * The configuration of the one program whose files Cairn writes on the node. If two are in use it
+   * is ifupdown, and the other program's interfaces are left alone.
    *
-   * @param managers what runs single interfaces besides ifupdown
-   * @param applied the file of systemd-networkd that counts for each interface
+   * @param managers the programs other than ifupdown that manage individual interfaces
+   * @param applied the effective systemd-networkd file of each interface
    */
   Optional<Configuration> configuration(Collection<String> managers, Map<String, String> applied) {
     Ifupdown ifupdown = new Ifupdown(below("/etc/network/"));

@@ -31,7 +31,7 @@ final class Decider {
   }
 
   /**
-   * Decides.
+   * Decides whether the network is left alone, persisted, changed or refused.
    *
    * @param config the node's configuration, as it will be after the changes for other networks
    */
@@ -65,7 +65,7 @@ final class Decider {
   /**
    * Cairn's own files exist, but the node differs from them.
    *
-   * @param down interfaces that go down before
+   * @param down the interfaces to take down first
    */
   Decision renewed(Configuration after, Link device, List<String> down) {
     return change(
@@ -88,7 +88,7 @@ final class Decider {
     return new Decision.Change(wanted, after, down, ups(), made(), effect, why);
   }
 
-  /** Whether address, bridge and default route are there, whoever made them. */
+  /** Whether address, bridge and default route are as declared, whoever configured them. */
   boolean fits() {
     Optional<Link> carrier = facts.link(wanted.carrier().text());
     boolean addressed =
@@ -107,7 +107,7 @@ final class Decider {
     return addressed && bridged && up && isRouted();
   }
 
-  // a default route over another interface is a choice that somebody made: it stays
+  // a default route over another interface is the administrator's choice, and is kept
   private boolean isRouted() {
     return wanted.gateway().isEmpty()
         || wanted.address().isEmpty()
@@ -149,7 +149,7 @@ final class Decider {
         .orElse(List.of(wanted.device().text()));
   }
 
-  /** The bridge, where it is new. */
+  /** The bridge, if it does not exist yet. */
   private List<String> made() {
     return wanted.bridge().stream()
         .map(InterfaceName::text)
@@ -157,7 +157,7 @@ final class Decider {
         .toList();
   }
 
-  /** Whether anybody may talk over it now. */
+  /** Whether the interface may be carrying traffic now. */
   private boolean isInUse(Link device) {
     return !device.addresses().isEmpty()
         || device.master().isPresent()

@@ -18,10 +18,10 @@ sealed interface Decision {
    * A change of the running network.
    *
    * @param config the configuration afterwards
-   * @param down interfaces that go down before, as they are configured now
-   * @param up interfaces that come up after
-   * @param made bridges that are new
-   * @param why what was observed that makes it needed
+   * @param down the interfaces to take down first, with their current configuration
+   * @param up the interfaces to bring up afterwards
+   * @param made the new bridges
+   * @param why the observation that requires the change
    */
   record Change(
       DesiredNetwork wanted,

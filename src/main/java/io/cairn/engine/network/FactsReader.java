@@ -68,7 +68,7 @@ final class FactsReader {
       links.add(link(link));
     }
     if (links.isEmpty()) {
-      // not even lo: that is no answer
+      // a valid reply lists at least lo
       throw new JsonParseException(null, "no interface listed");
     }
     return links;
@@ -125,7 +125,7 @@ final class FactsReader {
     return foreign;
   }
 
-  /** The file that systemd-networkd goes by, for each interface. */
+  /** The effective systemd-networkd file of each interface. */
   private static Map<String, String> applied(String out, List<Link> links) {
     Map<String, String> applied = new HashMap<>();
     for (String line : out.lines().toList()) {

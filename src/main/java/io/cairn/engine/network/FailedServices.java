@@ -22,12 +22,12 @@ import java.util.TreeMap;
  * any other failure would only recur.
  */
 final class FailedServices {
-  // systemd ends them after 5 minutes (TimeoutStartSec= of both)
+  // systemd kills the services after 5 minutes (TimeoutStartSec= of both)
   private static final String TOO_SLOW = "timeout";
 
   private FailedServices() {}
 
-  /** Those that ran into their time limit. */
+  /** The services that timed out. */
   static List<String> tooSlow(NetworkFacts facts) {
     return new TreeMap<>(facts.failed())
         .entrySet().stream()
@@ -37,7 +37,7 @@ final class FailedServices {
   }
 
   /**
-   * Starts them again. What is up stays as it is: ifup passes over an interface that it has
+   * Starts the services again. Active interfaces stay up: ifup skips an interface that it has
    * configured.
    */
   static Step.Builder start(NodeName node, Collection<String> services) {
@@ -54,9 +54,9 @@ final class FailedServices {
                 "! systemctl is-failed -- " + Shell.join(names) + " > /dev/null"));
   }
 
-  // An ifup that is ended leaves an address behind, and the next one fails at that ("Address
-  // already
-  // assigned", seen with 0.8.41): there it goes on, and counts the interface as configured.
+  // A killed ifup leaves an address behind, on which the next one fails ("Address already
+  // assigned", seen with 0.8.41). In that case the script continues, and marks the interface as
+  // configured.
   private static String script(List<String> services) {
     return """
     for service in %s; do

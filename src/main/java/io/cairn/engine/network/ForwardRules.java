@@ -17,10 +17,10 @@ import java.util.stream.Stream;
  * @param dropping further chains that drop what no rule accepts
  */
 record ForwardRules(List<String> iptables, List<Chain> dropping) {
-  // what a rule says of interfaces; "+" and "*" at the end stand for any rest
+  // the interface matches of a rule; a trailing "+" or "*" is a wildcard
   private static final Pattern INTERFACE =
       Pattern.compile("(?:-i|-o|iifname|oifname|iif|oif)\\s+(?:!=\\s+)?\"?([^\"\\s]+)\"?");
-  // answers and errors only: nobody could begin to talk
+  // rules for replies and errors only, which allow no new connection
   private static final Pattern ANSWERS = Pattern.compile("ctstate|ct state|-p icmp|icmp type");
 
   ForwardRules {
@@ -32,7 +32,7 @@ record ForwardRules(List<String> iptables, List<Chain> dropping) {
    * A chain of nftables(8).
    *
    * @param name with its family and table
-   * @param rules those that accept, or lead elsewhere
+   * @param rules the rules that accept, or jump to another chain
    */
   record Chain(String name, List<String> rules) {
     Chain {
@@ -40,7 +40,7 @@ record ForwardRules(List<String> iptables, List<Chain> dropping) {
     }
   }
 
-  /** Reads what {@link NetworkProbes#MANAGERS} says of it; the other lines there are skipped. */
+  /** Parses the firewall lines of the {@link NetworkProbes#MANAGERS} reply; others are skipped. */
   static ForwardRules parse(String out) {
     List<String> iptables = new ArrayList<>();
     List<Chain> dropping = new ArrayList<>();
@@ -59,7 +59,7 @@ record ForwardRules(List<String> iptables, List<Chain> dropping) {
     return new ForwardRules(iptables, dropping);
   }
 
-  /** The command that lets frames on that bridge pass, where they are dropped now. */
+  /** The command that accepts frames on that bridge, if they are currently dropped. */
   Optional<String> missing(String bridge) {
     if (iptables.contains("-P FORWARD DROP") && accepting().noneMatch(r -> isFor(r, bridge))) {
       // Docker leaves this chain to the administrator (docs.docker.com, Docker with iptables)
@@ -75,7 +75,7 @@ record ForwardRules(List<String> iptables, List<Chain> dropping) {
         .findFirst();
   }
 
-  /** The rules that accept something, of all chains to which FORWARD leads. */
+  /** The ACCEPT rules of all chains that are reachable from FORWARD. */
   private Stream<String> accepting() {
     Set<String> reached = new HashSet<>(Set.of("FORWARD"));
     boolean grows = true;
@@ -98,7 +98,7 @@ record ForwardRules(List<String> iptables, List<Chain> dropping) {
     return jump < 0 ? "" : rule.substring(jump + 4).split(" ")[0];
   }
 
-  // a rule about addresses may be meant for the containers: it counts, for a false alarm is worse
+  // a rule on addresses may be meant for the containers; it counts, since a false alarm is worse
   private static boolean isFor(String rule, String bridge) {
     if (rule.contains("physdev-is-bridged")) {
       return true;

@@ -22,7 +22,7 @@ record Ifupdown(SequencedMap<String, String> files) implements Configuration {
   /** The name prefix of Cairn's own files there. */
   static final String OWN = DIRECTORY + "/cairn-";
 
-  // what source-directory reads of a directory (interfaces(5))
+  // the file names that source-directory reads (interfaces(5))
   private static final Pattern READ = Pattern.compile(".*/[A-Za-z0-9_-]+");
 
   static final Ifupdown EMPTY = new Ifupdown(new LinkedHashMap<>());
@@ -95,7 +95,7 @@ record Ifupdown(SequencedMap<String, String> files) implements Configuration {
     return IfupdownCommands.HOTPLUG;
   }
 
-  /** Its files, read; without those that ifupdown passes over. */
+  /** The parsed files, without those that ifupdown ignores. */
   List<InterfacesFile> read() {
     boolean all = includes().anyMatch(Ifupdown::isPattern);
     boolean some = includes().anyMatch(stanza -> !isPattern(stanza));
@@ -134,7 +134,7 @@ record Ifupdown(SequencedMap<String, String> files) implements Configuration {
         .findFirst();
   }
 
-  /** Whether the main file reads those below the directory. */
+  /** Whether the main file includes the files in {@link #DIRECTORY}. */
   boolean readsDirectory() {
     return includes().findAny().isPresent();
   }
@@ -147,7 +147,7 @@ record Ifupdown(SequencedMap<String, String> files) implements Configuration {
     if (stanza.words().size() < 2) {
       return false;
     }
-    // a path that is not absolute starts at the directory of the file (interfaces(5))
+    // a relative path starts at the directory of the file (interfaces(5))
     String given = stanza.words().get(1);
     String path = given.startsWith("/") ? given : "/etc/network/" + given;
     return (stanza.keyword().equals("source") && path.equals(DIRECTORY + "/*"))

@@ -18,7 +18,7 @@ final class IfupdownCommands {
 
   private IfupdownCommands() {}
 
-  // one that is not up cannot go down; whether the network is right is seen when it is up
+  // ifdown may fail for an interface that is not up; the result is verified after ifup
   static String before(NodeChange change) {
     return lines(change.down().stream().map(name -> "ifdown --force " + name + " || true"));
   }

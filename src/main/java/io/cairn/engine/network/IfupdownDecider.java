@@ -36,7 +36,7 @@ final class IfupdownDecider {
         withOwn(withDirectory(config), IfupdownText.fresh(wanted, asked.gateway())));
   }
 
-  /** With Cairn's own file; one under the name that it had before is left without a stanza. */
+  /** Adds Cairn's own file; a file under its former name is emptied of stanzas. */
   private Ifupdown withOwn(Ifupdown config, String text) {
     String path = IfupdownText.path(wanted.network());
     String former = Ifupdown.OWN + wanted.network();
@@ -117,7 +117,7 @@ final class IfupdownDecider {
     String text =
         IfupdownText.takenOver(
             wanted, bridge, stanzas, hasGateway ? Optional.empty() : asked.gateway(), from.path());
-    // the lines that bring it up may stand in another file than its stanzas
+    // the interface's auto and allow- lines may be in another file than its stanzas
     Ifupdown changed = config;
     for (InterfacesFile file : config.read()) {
       changed = changed.with(file.path(), file.without(device.name()));

@@ -19,9 +19,9 @@ final class IfupdownText {
   private IfupdownText() {}
 
   /**
-   * The file of a network. {@code source-directory} reads only names of letters, digits, hyphens
-   * and underscores (interfaces(5)), so a dot is written otherwise, and in such a way that no other
-   * network has the same file: no name begins with an underscore.
+   * The path of a network's file. {@code source-directory} reads only names of letters, digits,
+   * hyphens and underscores (interfaces(5)), so dots are escaped. Escaped names begin with an
+   * underscore, which no network name does, so they cannot collide.
    */
   static String path(NetworkName network) {
     String name = network.text();
@@ -29,7 +29,7 @@ final class IfupdownText {
         + (name.contains(".") ? "_" + name.replace("_", "__").replace(".", "_-") : name);
   }
 
-  /** The file of a network whose interface nobody configured before. */
+  /** The file of a network whose interface was not configured before. */
   static String fresh(DesiredNetwork wanted, Optional<IpAddress> gateway) {
     StringBuilder text = new StringBuilder(ManagedFile.HEADER);
     wanted.bridge().ifPresent(_ -> port(text, wanted.device(), List.of()));
@@ -43,7 +43,7 @@ final class IfupdownText {
     return text.toString();
   }
 
-  /** The file of a network whose interface becomes a port: its stanzas go on for the bridge. */
+  /** The file of a network whose interface becomes a port: its stanzas move to the bridge. */
   static String takenOver(
       DesiredNetwork wanted,
       InterfaceName bridge,
@@ -54,7 +54,7 @@ final class IfupdownText {
     text.append(TAKEN_OVER).append(from).append(", where the old lines stand as comments\n");
     List<String> mtu = new ArrayList<>();
     stanzas.forEach(s -> s.options().stream().filter(IfupdownText::isMtu).forEach(mtu::add));
-    // a bridge has the least MTU of its ports
+    // a bridge has the smallest MTU of its ports
     port(text, wanted.device(), mtu.stream().distinct().toList());
     text.append("auto ").append(bridge).append('\n');
     boolean first = true;
@@ -92,7 +92,7 @@ final class IfupdownText {
         text,
         "pre-up test -d /sys/class/net/%1$s || ip link add name %1$s type bridge stp_state 0 forward_delay 0"
             .formatted(bridge));
-    // systemd would otherwise make up an address from the machine id, equal on cloned machines
+    // systemd would otherwise derive a MAC address from the machine ID, which cloned hosts share
     // (systemd.link(5), MACAddressPolicy=)
     option(
         text,

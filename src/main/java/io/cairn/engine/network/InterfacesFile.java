@@ -30,7 +30,7 @@ record InterfacesFile(String path, List<String> lines, List<Stanza> stanzas) {
   /**
    * A keyword line with the option lines that follow it.
    *
-   * @param words the keyword line's
+   * @param words the words of the keyword line
    * @param options without their indentation, continued lines joined
    * @param first index of its keyword line, {@code last} of its last option's last line
    */
@@ -44,7 +44,7 @@ record InterfacesFile(String path, List<String> lines, List<Stanza> stanzas) {
       return words.getFirst();
     }
 
-    /** What follows the keyword. */
+    /** The words after the keyword. */
     List<String> arguments() {
       return words.subList(1, words.size());
     }
@@ -53,7 +53,7 @@ record InterfacesFile(String path, List<String> lines, List<Stanza> stanzas) {
       return keyword().equals("iface");
     }
 
-    /** Whether it says which interfaces come up by themselves. */
+    /** Whether the stanza lists interfaces that come up automatically. */
     boolean isSelection() {
       return keyword().equals("auto") || keyword().startsWith("allow-");
     }
@@ -107,7 +107,7 @@ record InterfacesFile(String path, List<String> lines, List<Stanza> stanzas) {
     stanzas.add(new Stanza(open.words(), options, open.first(), last));
   }
 
-  // a backslash at its very end continues a line; a comment cannot be continued
+  // a trailing backslash continues a line; a comment cannot be continued
   private static int logicalEnd(List<String> lines, int first) {
     int end = first;
     while (end + 1 < lines.size()
@@ -127,7 +127,7 @@ record InterfacesFile(String path, List<String> lines, List<Stanza> stanzas) {
     return joined.toString().strip();
   }
 
-  /** Its text with everything about that interface turned into marked comments. */
+  /** The file's text with all lines for that interface commented out and marked. */
   String without(String name) {
     List<String> text = new ArrayList<>(lines);
     for (Stanza stanza : stanzas) {

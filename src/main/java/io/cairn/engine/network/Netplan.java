@@ -33,7 +33,7 @@ record Netplan(SequencedMap<String, String> files) implements Configuration {
    * A netplan definition of one interface, or of several of a kind.
    *
    * @param section {@code ethernets}, {@code bonds}, ...
-   * @param paths the files that say it
+   * @param paths the files that contribute to the definition
    */
   record Definition(String section, String id, Entries entries, List<String> paths) {
     Definition {
@@ -46,7 +46,7 @@ record Netplan(SequencedMap<String, String> files) implements Configuration {
       return new Definition(section, id, entries.joined(later.entries), all);
     }
 
-    /** Whether it is about that interface (netplan(5), match and set-name). */
+    /** Whether the definition matches that interface (netplan(5), match and set-name). */
     boolean isOf(String name, String hardwareAddress) {
       if (!entries.values().containsKey("match")) {
         return id.equals(name);
@@ -65,7 +65,7 @@ record Netplan(SequencedMap<String, String> files) implements Configuration {
           pattern.replace(".", "\\.").replace("*", ".*").replace("?", ".").replace("[!", "[^"));
     }
 
-    /** Whether no other interface can be meant. */
+    /** Whether the definition can match only one interface. */
     boolean isOfOne() {
       Entries match = entries.below("match");
       return !entries.values().containsKey("match")
@@ -90,8 +90,8 @@ record Netplan(SequencedMap<String, String> files) implements Configuration {
   }
 
   /**
-   * The files that netplan reads, in its order: by name, and of one name the first of /run, /etc
-   * and /lib alone (netplan(5), "Configuration hierarchy").
+   * The files that netplan reads, in its order: by name, with /run shadowing /etc and /etc
+   * shadowing /lib (netplan(5), "Configuration hierarchy").
    */
   private List<String> paths() {
     Map<String, String> byName = new TreeMap<>();
@@ -106,7 +106,7 @@ record Netplan(SequencedMap<String, String> files) implements Configuration {
     return path.startsWith("/run/") ? 0 : path.startsWith("/etc/") ? 1 : 2;
   }
 
-  /** The files that are no YAML that Cairn understands. */
+  /** The files that Cairn cannot parse as YAML. */
   List<String> notUnderstood() {
     return paths().stream()
         .filter(path -> NetplanFile.parse(path, files.getOrDefault(path, "")).isEmpty())
@@ -117,7 +117,7 @@ record Netplan(SequencedMap<String, String> files) implements Configuration {
     return NetplanFile.parse(path, files.getOrDefault(path, ""));
   }
 
-  /** Everything that is defined, joined from all files. */
+  /** All definitions, merged from all files. */
   private List<Definition> definitions() {
     SequencedMap<String, Definition> definitions = new LinkedHashMap<>();
     for (String path : paths()) {
@@ -147,7 +147,7 @@ record Netplan(SequencedMap<String, String> files) implements Configuration {
     }
   }
 
-  /** What is defined of that interface. */
+  /** The definitions that match that interface. */
   List<Definition> definitionsOf(String name, String hardwareAddress) {
     return definitions().stream().filter(one -> one.isOf(name, hardwareAddress)).toList();
   }
@@ -171,9 +171,10 @@ record Netplan(SequencedMap<String, String> files) implements Configuration {
         .checkedBy("sh", "-c", CHECK, "sh", path, ManagedFile.CANDIDATE);
   }
 
-  // All files together, as one may speak of what another defines. It is what 'netplan generate'
-  // starts, by the names that it has up to netplan.io 0.106, 1.1 and 1.2: the command itself takes
-  // seconds on a slow node, and 'netplan get' of 1.1 succeeds with what it cannot read.
+  // Checks all files together, since one may refer to another's definitions. Runs the generator
+  // behind 'netplan generate' directly, under its paths in netplan.io up to 0.106, 1.1 and 1.2: the
+  // command itself takes seconds on a slow node, and 'netplan get' of 1.1 succeeds on input that it
+  // cannot parse.
   private static final String CHECK =
       "d=$(mktemp -d) && mkdir -p \"$d/etc/netplan\" && cp -p /etc/netplan/*.yaml \"$d/etc/netplan\";"
           + " cp -p \"$2\" \"$d$1\"; for g in /usr/libexec/netplan/configure /usr/libexec/netplan/generate"
@@ -215,7 +216,7 @@ record Netplan(SequencedMap<String, String> files) implements Configuration {
     return "netplan generate\n" + NetworkdCommands.bringBack(change);
   }
 
-  // systemd ran netplan's generator before the files were back
+  // systemd ran netplan's generator before the files were restored
   @Override
   public String atBoot() {
     return "  netplan generate\n  " + NetworkdCommands.RENEW;

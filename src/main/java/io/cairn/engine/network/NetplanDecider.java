@@ -115,7 +115,7 @@ final class NetplanDecider {
         : new Decision.Refuse(refusals.unwritten(device, "a file in " + Netplan.DIRECTORY));
   }
 
-  /** Without anything that gives an address. */
+  /** Whether the definition assigns no address. */
   private static boolean isBare(Entries entries) {
     return entries.values().entrySet().stream()
         .allMatch(

@@ -14,12 +14,12 @@ import java.util.regex.Pattern;
  * @param network what stands below {@code network:}
  */
 record NetplanFile(String path, String text, Entries network) {
-  /** In the place of a value that is a secret: it does not leave the node. */
+  /** The placeholder for a secret value, which never leaves the node. */
   static final String HIDDEN = "CAIRN_HIDDEN";
 
   private static final Pattern KEY = Pattern.compile("^( *)([\"']?)([^\\s\"']+)\\2 *:(.*)$");
 
-  /** Empty where it cannot be read. */
+  /** Parses the file; empty if its text cannot be parsed. */
   static Optional<NetplanFile> parse(String path, String text) {
     return YamlValue.parse(text).map(root -> new NetplanFile(path, text, root.below("network")));
   }
@@ -29,8 +29,8 @@ record NetplanFile(String path, String text, Entries network) {
   }
 
   /**
-   * Its text with one definition turned into marked comments, and with it the keys above that would
-   * be left with nothing below them. Empty where the lines of the definition are not its own.
+   * The file's text with one definition commented out and marked, along with any parent keys that
+   * would be left empty. Empty if the definition shares its lines with other content.
    */
   Optional<String> without(String section, String id) {
     List<String> lines = new ArrayList<>(text.lines().toList());
@@ -60,7 +60,7 @@ record NetplanFile(String path, String text, Entries network) {
     return parse(path, changed).filter(file -> file.network().equals(rest)).map(NetplanFile::text);
   }
 
-  /** The line of that key, no deeper than the first one found from there on. */
+  /** The line of that key, at the indentation of the first key at or after {@code from}. */
   private static int find(List<String> lines, int from, String key) {
     int depth = -1;
     for (int i = from; i < lines.size(); i++) {
@@ -75,7 +75,7 @@ record NetplanFile(String path, String text, Entries network) {
     return -1;
   }
 
-  /** The line after the last one that stands deeper than that one. */
+  /** The line after the last one that is indented below {@code start}. */
   private static int end(List<String> lines, int start) {
     int depth = indent(lines.get(start));
     int end = start + 1;
@@ -96,7 +96,7 @@ record NetplanFile(String path, String text, Entries network) {
     return line.length() - line.stripLeading().length();
   }
 
-  /** What its sections define, by section. */
+  /** The file's definitions, by section. */
   SequencedMap<String, YamlValue> sections() {
     return network.values();
   }

@@ -28,7 +28,7 @@ final class NetplanText {
 
   private NetplanText() {}
 
-  /** The file of a network whose interface gives nobody an address yet. */
+  /** The file of a network whose interface has no address configured yet. */
   static String fresh(Decider asked, Link device, Optional<Definition> defined) {
     DesiredNetwork wanted = asked.wanted();
     Entries addressed = Entries.NONE;
@@ -40,7 +40,7 @@ final class NetplanText {
     if (asked.gateway().isPresent()) {
       addressed = addressed.with("routes", new Items(List.of(route(asked.gateway().get()))));
     }
-    // as with ifupdown, an address does not go with its carrier: it is there for DRBD to listen at
+    // as with ifupdown, the address is kept without a carrier, so that DRBD can listen on it
     Entries port = Entries.NONE.with("optional", YES);
     if (wanted.bridge().isEmpty()) {
       port = port.with("ignore-carrier", YES).joined(addressed);
@@ -48,7 +48,7 @@ final class NetplanText {
     return text(asked, device, defined, port, addressed, "");
   }
 
-  /** The file of a network whose interface becomes a port: its addresses go on for the bridge. */
+  /** The file of a network whose interface becomes a port: its addresses move to the bridge. */
   static String takenOver(Decider asked, Link device, Definition defined, Set<String> moving) {
     Entries port = Entries.NONE;
     Entries moved = Entries.NONE;
@@ -89,7 +89,7 @@ final class NetplanText {
                                 .isPresent()));
   }
 
-  /** The addresses that it gives, with their prefix lengths. */
+  /** The addresses of a definition, with their prefix lengths. */
   static List<String> addresses(Entries entries) {
     return entries.values().get("addresses") instanceof Items(var addresses)
         ? addresses.stream()
@@ -97,7 +97,7 @@ final class NetplanText {
                 address ->
                     switch (address) {
                       case Text(var text, _) -> text;
-                      // with options, as a label: the address is the key
+                      // with options such as a label, the address is the key
                       case Entries one -> one.values().sequencedKeySet().getFirst();
                       case Items _ -> "";
                     })
@@ -130,10 +130,9 @@ final class NetplanText {
   }
 
   private static Entries bridge(Link device, String port, Entries addressed) {
-    // systemd would otherwise make up an address from the machine id, equal on cloned machines
+    // systemd would otherwise derive a MAC address from the machine ID, which cloned hosts share
     // (systemd.link(5), MACAddressPolicy=); without the spanning tree protocol and its delay, a
-    // port
-    // forwards as soon as it is up
+    // port forwards as soon as it is up
     return Entries.NONE
         .with("optional", YES)
         .with("macaddress", new Text(device.hardwareAddress(), false))

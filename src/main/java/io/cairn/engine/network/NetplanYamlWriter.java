@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  * list items.
  */
 final class NetplanYamlWriter {
-  // what is the same with and without quotation marks, in braces too; libyaml reads YAML 1.1
+  // scalars that need no quotes, even in flow style; libyaml reads YAML 1.1
   private static final String SIMPLE = "[A-Za-z0-9_./+-][A-Za-z0-9_./:+-]*(?<!:)";
 
   private NetplanYamlWriter() {}

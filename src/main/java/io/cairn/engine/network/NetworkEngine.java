@@ -30,7 +30,7 @@ public final class NetworkEngine implements Engine {
 
   @Override
   public List<Probe> probes(Cluster cluster, NodeName node) {
-    // a file without layers is that of somebody who looks what there is, as `cairn init` does
+    // a cluster file without layers is used to discover the nodes, as `cairn init` does
     return DesiredNetwork.isAny(cluster, node) || cluster.layers().isEmpty()
         ? NetworkProbes.of(cluster, node)
         : List.of();

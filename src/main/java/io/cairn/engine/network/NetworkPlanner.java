@@ -30,7 +30,7 @@ final class NetworkPlanner {
   }
 
   /**
-   * Its steps.
+   * The node's steps.
    *
    * @param before the node whose network must be confirmed before this one's is touched, so that a
    *     wrong file costs one node at most
@@ -41,8 +41,7 @@ final class NetworkPlanner {
     if (verdict.isChanged()) {
       NodeChange change = NodeChange.of(verdict.changes(), verdict.configured().orElseThrow());
       if (!tooSlow.isEmpty() && change.files().isEmpty()) {
-        // the files are right: what is missing comes up with the service, and else the next plan
-        // has it
+        // the files are correct: the service brings up what is missing, or else the next plan does
         return List.of(FailedServices.start(node, tooSlow).provides(network).build());
       }
       List<Step> steps = new ArrayList<>();
@@ -58,8 +57,8 @@ final class NetworkPlanner {
       steps.add(FailedServices.start(node, tooSlow).provides(network).build());
     }
     if (verdict.facts().pending() == NetworkFacts.Pending.CONFIRMATION) {
-      // interrupted between change and confirmation: this survey came in, and so will the next
-      // login
+      // interrupted between change and confirmation: this survey could log in, so the next login
+      // will too
       steps.add(confirm(verdict.wanted()));
     }
     if (verdict.configured().isPresent() && verdict.written().isPresent()) {

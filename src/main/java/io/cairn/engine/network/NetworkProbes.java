@@ -59,9 +59,9 @@ final class NetworkProbes {
           .formatted(
               NetworkRollback.ARMED, NetworkRollback.SECONDS / 2, NetworkRollback.SECONDS + 30);
 
-  // A bar before each line of a file keeps them apart from the lines that name files; awk ends a
-  // last line that lacks its newline. A secret of netplan (of a wireless network, a tunnel, 802.1X)
-  // stays on the node, with the lines below its key.
+  // A bar before each line of a file distinguishes it from the lines that name files; awk adds a
+  // missing final newline. netplan's secrets (Wi-Fi, tunnels, 802.1X) stay on the node, including
+  // the lines nested below their keys.
   private static final String IFUPDOWN_SCRIPT =
       Script.resource(NetworkProbes.class, "config-probe.sh")
           .withoutFinalNewline()
@@ -71,8 +71,8 @@ final class NetworkProbes {
           .withShell("ownPrefix", Networkd.OWN)
           .text();
 
-  // Frames on a bridge pass the firewall of forwarded packets where br_netfilter hands them over
-  // (ip-sysctl, bridge-nf-call-iptables): Docker loads it, and Docker has FORWARD drop the rest.
+  // With br_netfilter, bridged frames pass through the FORWARD chain (ip-sysctl,
+  // bridge-nf-call-iptables). Docker loads that module, and sets the chain's policy to DROP.
   // networkd keeps the state of a link in a file named by the link's index (systemd-networkd(8))
   private static String managers(List<String> services) {
     return Script.resource(NetworkProbes.class, "manager-probe.sh")

@@ -22,7 +22,9 @@ final class NetworkRollback {
   /** The hosts that answered before the change, one address per line. */
   static final String ANSWERED = DIRECTORY + "/answered";
 
-  /** The files before the change, a plus for each slash. */
+  /**
+   * The directory of the files saved before the change; in their names a plus replaces each slash.
+   */
   static final String BEFORE = DIRECTORY + "/before";
 
   static final String SCRIPT = DIRECTORY + "/undo";
@@ -83,8 +85,8 @@ final class NetworkRollback {
   }
 
   /**
-   * Shell that starts the timer, and proves that it runs. Restarted, for a timer that has elapsed
-   * once can stay active, and to start what is active does nothing (systemd.timer(5),
+   * Shell that starts the timer, and verifies that it runs. It uses restart, because an elapsed
+   * timer can stay active, and starting an active unit does nothing (systemd.timer(5),
    * RemainAfterElapse; seen with systemd 252).
    */
   static String startTimer() {
@@ -125,7 +127,7 @@ final class NetworkRollback {
     return BEFORE + "/" + path.replace('/', '+');
   }
 
-  /** Shell that keeps the files as they are now. */
+  /** Shell that saves the current files. */
   static String keep(List<String> paths) {
     return paths.stream()
         .map(

@@ -21,10 +21,10 @@ final class NetworkdCommands {
    */
   static final Set<String> KINDS = Set.of("bond", "vlan");
 
-  // until an address is there; networkd itself gives a DHCP server up after less
+  // the timeout for getting an address; networkd itself gives up on a DHCP server sooner
   private static final int SECONDS = 60;
 
-  // for NetworkdWait; netplan.io 1.1 does it by itself
+  // for NetworkdWait; netplan.io 1.1 reloads systemd automatically
   static final String RENEW =
       "[ \"$(systemctl show --property NeedDaemonReload --value -- systemd-networkd.service)\" = no ] || systemctl daemon-reload";
 

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** The changes that one network requires in systemd-networkd's files. */
 final class NetworkdDecider {
-  /** Sections that speak about addresses, routes and names (systemd.network(5)). */
+  /** The sections for addresses, routes and name servers (systemd.network(5)). */
   private static final Set<String> MOVING =
       Set.of(
           "Match",
@@ -26,7 +26,7 @@ final class NetworkdDecider {
           "DHCPPrefixDelegation",
           "IPv6AcceptRA");
 
-  /** Settings of {@code [Network]} that put something over the interface, or it below something. */
+  /** The {@code [Network]} settings that stack a device on the interface, or make it a port. */
   private static final Set<String> STACKING =
       Set.of(
           "Bridge",

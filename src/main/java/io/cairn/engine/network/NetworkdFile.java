@@ -24,7 +24,7 @@ record NetworkdFile(List<Section> sections) {
 
   static NetworkdFile parse(String text) {
     List<Section> sections = new ArrayList<>();
-    // a backslash at its end continues a line
+    // a trailing backslash continues a line
     for (String line : text.replaceAll("\\\\\\n", " ").lines().map(String::strip).toList()) {
       if (line.startsWith("[") && line.endsWith("]")) {
         sections.add(new Section(line.substring(1, line.length() - 1), List.of()));
@@ -46,7 +46,7 @@ record NetworkdFile(List<Section> sections) {
         .toList();
   }
 
-  /** The values of one setting; several may stand in one line. */
+  /** The values of one setting; a line may have several. */
   Stream<String> values(String section, String key) {
     return settings(section).stream()
         .filter(setting -> setting.startsWith(key + "="))
@@ -58,7 +58,7 @@ record NetworkdFile(List<Section> sections) {
     return setting.substring(0, setting.indexOf('='));
   }
 
-  /** Its text; sections without a setting are left out. */
+  /** The file's text, without empty sections. */
   String text() {
     StringBuilder text = new StringBuilder();
     String open = "";
@@ -66,7 +66,7 @@ record NetworkdFile(List<Section> sections) {
       if (section.settings().isEmpty()) {
         continue;
       }
-      // others, as [Address], begin something new each time
+      // other sections, such as [Address], define a new object each time
       if (!section.name().equals(open) || !Set.of("Link", "Network").contains(open)) {
         text.append(text.isEmpty() ? "" : "\n").append('[').append(section.name()).append("]\n");
       }

@@ -21,7 +21,7 @@ final class NetworkdText {
 
   private NetworkdText() {}
 
-  /** The files of a network whose interface gives nobody an address yet. */
+  /** The files of a network whose interface has no address configured yet. */
   static SequencedMap<String, String> fresh(Decider asked, Link device) {
     List<String> settings = new ArrayList<>();
     asked.wanted().address().ifPresent(own -> settings.add("Address=" + own));
@@ -29,7 +29,7 @@ final class NetworkdText {
     return files(asked, device, List.of(), List.of(new Section("Network", settings)), "");
   }
 
-  /** The files of a network whose interface becomes a port: its addresses go on for the bridge. */
+  /** The files of a network whose interface becomes a port: its addresses move to the bridge. */
   static SequencedMap<String, String> takenOver(
       Decider asked, Link device, NetworkdFile before, String path) {
     List<Section> port = new ArrayList<>();

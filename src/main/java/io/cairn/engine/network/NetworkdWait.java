@@ -24,17 +24,17 @@ final class NetworkdWait {
   private static final String CARRIERS =
       "/etc/systemd/system/systemd-networkd-wait-online.service.d/cairn.conf";
 
-  /** Its files. */
+  /** The paths of the files that delay the services. */
   static final List<String> PATHS = List.of(ADDRESSES, CARRIERS);
 
   private static final Pattern WANTED = Pattern.compile("for wanted in (.*); do");
 
-  // for addresses that somebody else gives (DHCP); others are there within a second
+  // for DHCP addresses; static ones are configured within a second
   private static final int SECONDS = 30;
 
   private NetworkdWait() {}
 
-  /** Its files, for that network and those that they are for already. */
+  /** The files' contents by path, for that network and those that they already cover. */
   static Map<String, String> files(Map<String, String> before, DesiredNetwork network) {
     return Map.of(
         ADDRESSES,
@@ -57,7 +57,7 @@ final class NetworkdWait {
     }
     all.removeIf(one -> one.equals(carrier) || one.startsWith(carrier + "/"));
     all.add(carrier + network.address().map(own -> "/" + own.address()).orElse(""));
-    // a unit's file has its own meaning for $ and % (systemd.service(5), systemd.unit(5))
+    // $ and % are special in a unit file (systemd.service(5), systemd.unit(5))
     return ManagedFile.HEADER
         + """
         # What starts after the network finds these interfaces and their addresses there; after %1$d seconds it starts anyway.

@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public record NicAddress(
     String name, Subnet address, Optional<Integer> speed, Optional<IpAddress> gateway) {
-  /** Those of a node in the kernel's order; none where it could not tell. */
+  /** The addresses of a node in the kernel's order; none if they could not be determined. */
   public static List<NicAddress> of(NodeFacts node) {
     return FactsReader.read(node).found().map(NicAddress::of).orElse(List.of());
   }

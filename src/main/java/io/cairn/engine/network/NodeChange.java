@@ -45,7 +45,7 @@ record NodeChange(
         parts.stream().flatMap(part -> part.made().stream()).distinct().toList());
   }
 
-  /** The files that differ, Cairn's own before those that read them. */
+  /** The files that differ, Cairn's own before those that include them. */
   static List<ManagedFile> files(Configuration before, Configuration after) {
     List<ManagedFile> own = new ArrayList<>();
     List<ManagedFile> others = new ArrayList<>();

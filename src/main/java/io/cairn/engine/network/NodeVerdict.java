@@ -34,12 +34,12 @@ record NodeVerdict(
     findings = List.copyOf(findings);
   }
 
-  /** Whether interfaces have to be brought up otherwise than they are. */
+  /** Whether the running interfaces have to be reconfigured. */
   boolean isChanged() {
     return configured.isPresent() && !changes.isEmpty();
   }
 
-  /** Empty where the node did not answer, or not readably. */
+  /** The node's verdict; empty if it did not answer, or its reply cannot be parsed. */
   static Optional<NodeVerdict> of(Context context, NodeName node) {
     Optional<Seen<NetworkFacts>> seen = context.facts(node).map(FactsReader::read);
     return seen.flatMap(Seen::found)
@@ -76,7 +76,7 @@ record NodeVerdict(
     return new NodeVerdict(node, facts, wanted, facts.configuration(), config, changes, findings);
   }
 
-  /** Whether the firewall keeps containers on the network's bridge from talking to anybody. */
+  /** The finding that the firewall blocks the traffic of guests on the network's bridge. */
   private static Optional<Finding> cutOff(
       Context context, NodeName node, DesiredNetwork wanted, NetworkFacts facts) {
     boolean hasContainers =

@@ -24,7 +24,7 @@ sealed interface YamlValue {
   /**
    * A scalar.
    *
-   * @param plain whether it stands without quotation marks, where {@code 1} is a number
+   * @param plain whether it is unquoted, so that {@code 1} is a number
    */
   record Text(String text, boolean plain) implements YamlValue {
     static Text of(String text) {
@@ -57,14 +57,14 @@ sealed interface YamlValue {
       return values.get(key) instanceof Text(var text, _) ? Optional.of(text) : Optional.empty();
     }
 
-    /** The same with that key set. */
+    /** A copy with that key set. */
     Entries with(String key, YamlValue value) {
       SequencedMap<String, YamlValue> changed = new LinkedHashMap<>(values);
       changed.put(key, value);
       return new Entries(changed);
     }
 
-    /** The same without that key. */
+    /** A copy without that key. */
     Entries without(String key) {
       SequencedMap<String, YamlValue> changed = new LinkedHashMap<>(values);
       changed.remove(key);
@@ -72,8 +72,8 @@ sealed interface YamlValue {
     }
 
     /**
-     * Joined with what a later file says, as netplan does: scalars are replaced, sequences go on,
-     * mappings are joined in turn (netplan(5), "Configuration hierarchy").
+     * Merges in a later file's mapping as netplan does: scalars are replaced, sequences are
+     * appended, mappings are merged recursively (netplan(5), "Configuration hierarchy").
      */
     Entries joined(Entries later) {
       Entries joined = this;
@@ -93,7 +93,7 @@ sealed interface YamlValue {
     }
   }
 
-  /** A document whose root is a mapping; empty where it is not that. One without anything is. */
+  /** Parses a document; empty unless its root is a mapping. An empty document counts as one. */
   static Optional<Entries> parse(String text) {
     LoadSettings settings = LoadSettings.builder().setAllowDuplicateKeys(false).build();
     try {
