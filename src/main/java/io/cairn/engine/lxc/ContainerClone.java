@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** A container and its planned clone, which is on the same file system under another name. */
 public record ContainerClone(Layer.Lxc origin, Layer.Lxc copy) {
-  /** Empty where the layer is no container. */
+  /** The clone of the layer; empty if the layer is not a container. */
   public static Optional<ContainerClone> of(Layer layer, LayerName name, Optional<Subnet> address) {
     return layer instanceof Layer.Lxc origin
         ? Optional.of(

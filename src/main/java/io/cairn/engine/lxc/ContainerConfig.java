@@ -31,7 +31,9 @@ final class ContainerConfig {
   private static final Pattern ID_MAP =
       Pattern.compile("(?m)^lxc\\.idmap = u 0 (\\d{1,10}) 65536$");
 
-  /** Before the image, in a line that only the node can write; see {@link #withOrigin}. */
+  /**
+   * The prefix of the line that names the image; only the node writes it, see {@link #withOrigin}.
+   */
   private static final String ORIGIN = "# Made from ";
 
   private ContainerConfig() {}
@@ -78,7 +80,7 @@ final class ContainerConfig {
     return limits;
   }
 
-  /** Every limit with its value for the kernel (cgroup v2); {@code max} is none. */
+  /** Every limit with its value for the kernel (cgroup v2); {@code max} means unlimited. */
   static SequencedMap<String, String> limits(Layer.Lxc layer) {
     SequencedMap<String, String> limits = new LinkedHashMap<>();
     limits.put(MEMORY, "max");
@@ -140,7 +142,7 @@ final class ContainerConfig {
             .formatted(Shell.quote(place.origin()), ORIGIN, Shell.quote(place.config())));
   }
 
-  /** The text without that: what the file declares. */
+  /** The text without the origin line: the part that the cluster file determines. */
   static String withoutOrigin(String text) {
     return text.lines()
         .filter(line -> !line.startsWith(ORIGIN))
@@ -162,7 +164,7 @@ final class ContainerConfig {
         .collect(Collectors.joining("\n", "", "\n"));
   }
 
-  /** The range of ids in which the existing container's files are. */
+  /** The ID range that owns the existing container's files. */
   static Optional<IdRange> idRange(NodeFacts facts, Layer.Lxc layer, Cluster cluster) {
     return facts
         .file(ContainerPaths.of(layer, cluster).config())

@@ -25,7 +25,7 @@ record ContainerCreation(Layer.Lxc layer, ContainerPaths place, Optional<IdRange
         commands.add(emptyRootfs());
         commands.add(unpack(tarball));
       }
-      // lxc-create closes the directory itself: 0770 (lxccontainer.c, do_create_container_dir)
+      // lxc-create restricts the directory itself: 0770 (lxccontainer.c, do_create_container_dir)
       case ContainerImage.Download download -> commands.add(fetch(download));
     }
     commands.add(new RootfsCustomization(layer, place.unfinished() + "/rootfs", ids).atFirst());
@@ -46,7 +46,7 @@ record ContainerCreation(Layer.Lxc layer, ContainerPaths place, Optional<IdRange
             + LxcShell.deleteTree(place, place.unfinished()));
   }
 
-  /** The container's directory, under the name that it has until it is complete. */
+  /** Creates the container's directory under its temporary name. */
   Command directory() {
     return Command.exec(
         "install", "--directory", "--mode=0750", "--group=" + group(), "--", place.unfinished());
@@ -60,8 +60,8 @@ record ContainerCreation(Layer.Lxc layer, ContainerPaths place, Optional<IdRange
   }
 
   /**
-   * Beside the node's root only the container's may enter: LXC takes its IDs before it mounts the
-   * root file system (start.c, do_start).
+   * The group of the container's root, which needs access besides the node's root: LXC switches to
+   * its IDs before it mounts the root file system (start.c, do_start).
    */
   private long group() {
     return ids.map(IdRange::start).orElse(0L);
@@ -79,8 +79,8 @@ record ContainerCreation(Layer.Lxc layer, ContainerPaths place, Optional<IdRange
   }
 
   /**
-   * Unpacks as the container's root, so that owners and file capabilities come out right. Device
-   * nodes cannot be made there and are not needed: LXC fills {@code /dev}.
+   * Unpacks as the container's root, so that owners and file capabilities are mapped correctly.
+   * Device nodes cannot be created that way and are not needed: LXC populates {@code /dev}.
    */
   private Command unpack(ContainerImage.Tarball tarball) {
     List<String> argv = new ArrayList<>(ids.map(IdRange::prefix).orElse(List.of()));
@@ -106,7 +106,7 @@ record ContainerCreation(Layer.Lxc layer, ContainerPaths place, Optional<IdRange
                 Shell.quote(tarball.path())));
   }
 
-  /** The template runs within the same range of ids; its configuration is replaced later. */
+  /** The template runs within the same ID range; its configuration is replaced later. */
   private Command fetch(ContainerImage.Download image) {
     String map = ids.map(IdRange::config).orElse("");
     return Command.script(
@@ -127,7 +127,7 @@ record ContainerCreation(Layer.Lxc layer, ContainerPaths place, Optional<IdRange
             .text());
   }
 
-  /** Everything is on the disk before it gets its name. */
+  /** Syncs the file system, then gives the directory its final name. */
   Command finish() {
     return Command.script(
         "sync --file-system -- %1$s\nmv --no-target-directory -- %1$s %2$s"

@@ -47,17 +47,17 @@ record ContainerFacts(
 
   /** The state of a container's root file system. */
   enum Root {
-    /** The file system is not mounted there, or the node did not tell. */
+    /** The file system is not mounted on the node, or the node did not report it. */
     UNKNOWN,
     /** The container does not exist. */
     ABSENT,
-    /** It is complete. */
+    /** The root file system is complete. */
     WHOLE,
-    /** A restore was interrupted before the restored one took its place. */
+    /** A restore was interrupted before the restored root file system was moved into place. */
     RESTORED,
-    /** It is complete, and the root that a restore replaced is still to be deleted. */
+    /** The root file system is complete; the one that a restore replaced is not deleted yet. */
     TO_CLEAR,
-    /** Its directory has no root file system. */
+    /** The container's directory has no root file system. */
     LOST
   }
 
@@ -103,7 +103,7 @@ record ContainerFacts(
         .collect(Collectors.toUnmodifiableList());
   }
 
-  /** Whether its processes exist, frozen or not. */
+  /** Whether the container's processes exist, frozen or not. */
   boolean isUp() {
     return state.filter(s -> !s.equals("STOPPED")).isPresent();
   }

@@ -10,7 +10,7 @@ sealed interface ContainerImage {
   /** The directory for a node's local images, such as {@code debian-13.tar.zst}. */
   String DIRECTORY = "/usr/share/cairn/images";
 
-  /** Endings of tarballs that GNU tar can unpack, the best first. */
+  /** The file name extensions of tarballs that GNU tar can unpack, in order of preference. */
   List<String> ENDINGS = List.of(".tar.zst", ".tar.xz", ".tar.gz", ".tgz", ".tar.bz2", ".tar");
 
   /** A tarball on the node. */
@@ -31,7 +31,7 @@ sealed interface ContainerImage {
   /** An image of the public server, fetched and verified by LXC's {@code download} template. */
   record Download(String distribution, String release) implements ContainerImage {}
 
-  /** Releases have names there. */
+  /** The code names under which the image server lists releases. */
   Map<String, String> NAMES =
       Map.ofEntries(
           Map.entry("debian/11", "bullseye"),

@@ -127,7 +127,7 @@ record ContainerLifecycle(Layer.Lxc layer, NodeName node, Context context) {
         .toList();
   }
 
-  /** Through its unit; and directly, for one that somebody started without it. */
+  /** Stops the container through its unit, or directly if it was started without the unit. */
   String stopScript() {
     return Script.of(
             """

@@ -17,10 +17,10 @@ import io.cairn.graph.NodeName;
  * @param below its backing file system layer
  */
 record ContainerPaths(LayerName name, Layer.FileSystem below) {
-  /** Where plain LXC tools look (lxc.system.conf(5), {@code lxc.lxcpath}). */
+  /** The default path of the LXC tools (lxc.system.conf(5), {@code lxc.lxcpath}). */
   static final String REGISTRY = "/var/lib/lxc";
 
-  /** The name of that file, beside the root file system. */
+  /** The name of the file that records the image, next to the root file system. */
   static final String ORIGIN = "made-from";
 
   static ContainerPaths of(Layer.Lxc layer, Cluster cluster) {
@@ -44,7 +44,7 @@ record ContainerPaths(LayerName name, Layer.FileSystem below) {
         .orElseThrow();
   }
 
-  /** Whether its root file system is a subvolume, which can be snapshotted and cloned. */
+  /** Whether the root file system is a subvolume, which can be snapshotted and cloned. */
   boolean hasSubvolumes() {
     return below.format() == FileSystemFormat.BTRFS;
   }
@@ -58,7 +58,7 @@ record ContainerPaths(LayerName name, Layer.FileSystem below) {
     return new RootDirectory(mount(), "lxc");
   }
 
-  /** The directory of snapshots and their marks. */
+  /** The directory of snapshots and their markers. */
   RootDirectory own() {
     return new RootDirectory(mount(), ".cairn");
   }
@@ -79,22 +79,22 @@ record ContainerPaths(LayerName name, Layer.FileSystem below) {
     return home() + "/config";
   }
 
-  /** Says from which image it was made. */
+  /** The file that records the image from which the container was created. */
   String origin() {
     return home() + "/" + ORIGIN;
   }
 
-  /** The directory in which it is unpacked; its content is incomplete. */
+  /** The directory in which the container is unpacked; its content is incomplete. */
   String unfinished() {
     return all() + "/.cairn-new-" + name;
   }
 
-  /** Where it is moved to be deleted. */
+  /** The directory to which the container is moved before deletion. */
   String condemned() {
     return all() + "/.cairn-gone-" + name;
   }
 
-  /** A restored root file system that has not taken its place yet. */
+  /** A restored root file system that has not been moved into place yet. */
   String restored() {
     return home() + "/rootfs.cairn-restored";
   }
@@ -114,17 +114,17 @@ record ContainerPaths(LayerName name, Layer.FileSystem below) {
     return mount() + "/.cairn/schedules/" + name;
   }
 
-  /** Its name among the node's containers. */
+  /** The symbolic link that registers the container with LXC. */
   String link() {
     return REGISTRY + "/" + name;
   }
 
-  /** The configuration with which it was started; gone after a reboot. */
+  /** A copy of the configuration with which the container was started; gone after a reboot. */
   String started() {
     return "/run/cairn/lxc/" + name + ".config";
   }
 
-  /** Whether the file system is mounted there, from the planned device. */
+  /** Whether the file system is mounted on the node, from the planned device. */
   boolean isMounted(NodeFacts facts, NodeName node, Context context) {
     DevicePath device = context.deviceBelow(below, node);
     return facts

@@ -53,7 +53,7 @@ final class ContainerPlanner {
     return steps;
   }
 
-  /** Its name and its unit, on every node that may run it. */
+  /** Registers the container with LXC and installs its unit, on every node that may run it. */
   private Optional<Step> register() {
     ManagedFile unit = ContainerUnit.file(layer, context.cluster());
     List<Command> commands = new ArrayList<>();
@@ -89,7 +89,7 @@ final class ContainerPlanner {
                 .build());
   }
 
-  /** The root file system. */
+  /** Creates the root file system, or completes an interrupted restore. */
   private Optional<Step> root() {
     return switch (facts.root()) {
       case WHOLE -> Optional.empty();
@@ -104,7 +104,7 @@ final class ContainerPlanner {
       case UNKNOWN ->
           Optional.of(create(", unless it exists", notMounted()).runs(createUnlessThere()).build());
       case RESTORED, TO_CLEAR -> Optional.of(endRestore());
-      // a finding, see LxcRules: somebody may have moved it away
+      // a finding, see LxcRules: it may have been moved manually
       case LOST -> Optional.empty();
     };
   }
@@ -135,7 +135,7 @@ final class ContainerPlanner {
     return new ContainerCreation(layer, place, LxcEngine.range(layer, ids));
   }
 
-  // the survey could not look, so the step itself does
+  // the survey could not check whether the container exists, so the step does
   private Command createUnlessThere() {
     String commands =
         creation().commands(image()).stream()

@@ -20,7 +20,7 @@ final class ContainerRestoreCheck {
 
   private ContainerRestoreCheck() {}
 
-  /** Checked by the shell before it is put in place. */
+  /** The script file, syntax-checked before it is installed. */
   static ManagedFile file() {
     return ManagedFile.whole(PATH, TEXT).checkedBy("sh", "-n", ManagedFile.CANDIDATE);
   }

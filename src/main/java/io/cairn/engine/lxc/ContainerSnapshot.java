@@ -19,7 +19,7 @@ import java.util.Optional;
 /** Snapshots and clones of one container, on the node that has its file system mounted. */
 record ContainerSnapshot(Layer.Lxc layer, NodeName node, Context context)
     implements SnapshotSource {
-  /** In UTC, sorts by time; part of a snapshot's name. */
+  /** Shell for the timestamp in a snapshot's name; in UTC, so that names sort by time. */
   static final String NOW = "$(date --utc +%Y%m%dT%H%M%SZ)";
 
   private ContainerPaths place() {
@@ -68,7 +68,7 @@ record ContainerSnapshot(Layer.Lxc layer, NodeName node, Context context)
         .build();
   }
 
-  /** Only root may enter it: a snapshot holds the container's secrets. */
+  /** Creates the directory, accessible to root only: a snapshot holds the container's secrets. */
   static Command snapshotDirectory(ContainerPaths place) {
     return Command.exec(
         "install", "--directory", "--mode=0700", "--", place.own().path(), place.snapshots());
@@ -125,7 +125,7 @@ record ContainerSnapshot(Layer.Lxc layer, NodeName node, Context context)
         .build();
   }
 
-  /** Of a snapshot, or of what is there now. */
+  /** Clones a snapshot, or the current root file system. */
   Step cloneTo(Layer.Lxc copy, Optional<SnapshotName> from) {
     String source = from.map(this::path).orElse(place().rootfs());
     ContainerPaths to = ContainerPaths.of(copy, context.cluster());

@@ -22,9 +22,9 @@ final class ContainerUnit {
   /**
    * The unit file, the same on every node.
    *
-   * <p>What runs is kept beside: a copy of the configuration, to tell later whether a change needs
-   * a restart. In the foreground systemd sees the container's end. {@code lxc-stop} asks its init
-   * to end, and kills it after its timeout.
+   * <p>The unit saves a copy of the configuration at start, to tell later whether a change needs a
+   * restart. The container runs in the foreground, so that systemd notices its exit. {@code
+   * lxc-stop} asks its init to shut down, and kills it after the timeout.
    */
   static ManagedFile file(Layer.Lxc layer, Cluster cluster) {
     ContainerPaths place = ContainerPaths.of(layer, cluster);

@@ -8,10 +8,10 @@ import java.util.List;
  * @param start the host ID of the container's root
  */
 record IdRange(long start) {
-  /** As many as a system expects to have: ids 0 to 65535. */
+  /** The number of IDs that a Linux system expects: 0 to 65535. */
   static final long COUNT = 65536;
 
-  /** Where Debian begins to allot (login.defs(5), {@code SUB_UID_MIN}). */
+  /** The first range that Debian allocates (login.defs(5), {@code SUB_UID_MIN}). */
   static final IdRange FIRST = new IdRange(100_000);
 
   IdRange next() {
@@ -28,7 +28,7 @@ record IdRange(long start) {
     return "root:" + start + ":" + COUNT + "\n";
   }
 
-  /** The command before others that runs them as the container's root. */
+  /** The command prefix that runs a command as the container's root. */
   List<String> prefix() {
     return List.of(
         "lxc-usernsexec",

@@ -39,9 +39,9 @@ public final class LxcEngine implements Activatable, Workload, Monitored {
     return layer instanceof Layer.Lxc;
   }
 
-  // named one by one, for lxc only recommends them: uidmap for mapped user ids; apparmor, without
-  // whose parser LXC refuses its default profile on a kernel that has AppArmor switched on; the
-  // rest fetch and unpack images
+  // listed explicitly, because lxc only recommends them: uidmap for mapped UIDs; apparmor, without
+  // whose parser LXC refuses its default profile on a kernel with AppArmor enabled; the rest
+  // download and unpack images
   @Override
   public Requirements requirements(Layer layer, Cluster cluster) {
     return new Requirements(

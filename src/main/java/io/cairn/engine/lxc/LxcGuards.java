@@ -17,7 +17,7 @@ final class LxcGuards {
     return Guard.isMounted(below.mount(), context.deviceBelow(below, node));
   }
 
-  /** No container of that name from elsewhere. */
+  /** No other container of that name is registered on the node. */
   static Guard isNoOther(ContainerPaths place) {
     return Guard.that(
         place.link() + " is unused, or already links to this container",
@@ -43,7 +43,7 @@ final class LxcGuards {
             + "\n[ \"$(btrfs property get -ts %s ro)\" = ro=true ]".formatted(Shell.quote(path)));
   }
 
-  /** The container does not run, whoever started it. */
+  /** The container is not running, with or without its unit. */
   static Guard isStopped(Layer.Lxc layer) {
     return Guard.that(
         layer.name() + " is not running",

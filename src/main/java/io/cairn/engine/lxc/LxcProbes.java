@@ -51,7 +51,7 @@ final class LxcProbes {
     return "lxc:image:" + path;
   }
 
-  // one line for each thing that is there, a word before its value
+  // one line for each existing object: a keyword and its value
   private static String script(Layer.Lxc layer, ContainerPaths place) {
     String answers = LxcShell.ready(layer).map(ReadyState::probe).orElse("");
     return Script.of(
@@ -82,7 +82,7 @@ final class LxcProbes {
         .text();
   }
 
-  // in a directory that is not root's nothing can be repaired safely
+  // nothing can be repaired safely in a directory that root does not own
   private static String permissions(ContainerPaths place) {
     return """
         %1$s

@@ -9,7 +9,9 @@ import java.util.Optional;
 final class LxcShell {
   private LxcShell() {}
 
-  /** Sets {@code state}: RUNNING, STOPPED, FROZEN, ..., or {@code none} where LXC knows no such. */
+  /**
+   * Sets {@code state}: RUNNING, STOPPED, FROZEN, ..., or {@code none} for an unknown container.
+   */
   static String state(Layer.Lxc layer) {
     return "state=$("
         + info(layer, "--state")
@@ -17,14 +19,15 @@ final class LxcShell {
         + "state=${state:-none}";
   }
 
-  /** Prints the addresses of the running container, one in a line. */
+  /** Prints the addresses of the running container, one per line. */
   static String addresses(Layer.Lxc layer) {
     return info(layer, "--ips") + " 2>/dev/null | sed 's/^IP: *//'";
   }
 
   /**
-   * The beginning of a command that runs in the container. lxc-attach passes on every open file
-   * (attach.c closes none): the connection to Cairn, its lock, directories of the node.
+   * The prefix for a command that runs in the container. It closes the file descriptors that
+   * lxc-attach would pass on (attach.c closes none): the connection to Cairn, Cairn's lock, and
+   * directories of the node.
    */
   static String attach(Layer.Lxc layer) {
     return "lxc-attach 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&- --lxcpath=%s --name=%s --clear-env --"
@@ -53,10 +56,9 @@ final class LxcShell {
   }
 
   /**
-   * Deletes a directory with the subvolumes in it, the inner ones first; nothing where it is not
-   * there.
+   * Deletes a directory, if it exists, with its subvolumes, innermost first.
    *
-   * <p>{@code rm} alone deletes no subvolume that holds another or is read-only.
+   * <p>{@code rm} alone cannot delete a subvolume that contains another or is read-only.
    */
   static String deleteTree(ContainerPaths place, String path) {
     String quoted = Shell.quote(path);

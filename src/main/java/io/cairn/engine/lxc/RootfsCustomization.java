@@ -29,24 +29,24 @@ record RootfsCustomization(Layer.Lxc layer, String rootfs, Optional<IdRange> ids
       findmnt --noheadings --output VFS-OPTIONS --target . | grep --quiet nosymfollow
       exec "$@\"""";
 
-  // where the node has its own cache, the name servers behind it
+  // if the node runs systemd-resolved, use its upstream name servers
   private static final String NAME_SERVERS =
       """
       servers=/etc/resolv.conf
       [ ! -e /run/systemd/resolve/resolv.conf ] || servers=/run/systemd/resolve/resolv.conf
       """;
 
-  /** For a new container. */
+  /** Customizes a new container. */
   Command atFirst() {
     return Command.script(NAME_SERVERS + script("new", "\"$(cat \"$servers\" 2>/dev/null)\""));
   }
 
-  /** For a clone: it is another machine, and has SSH host keys of its own. */
+  /** Customizes a clone, which gets its own identity and SSH host keys. */
   Command asClone() {
     return Command.script(script("clone", "''"));
   }
 
-  /** After a change of name or address. */
+  /** Customizes the container again after a change of name or address. */
   Command again() {
     return Command.script(script("again", "''"));
   }
@@ -58,8 +58,8 @@ record RootfsCustomization(Layer.Lxc layer, String rootfs, Optional<IdRange> ids
     return layer.network().isPresent() ? "dhcp" : "none";
   }
 
-  // The timeout is for a named pipe that a running container puts in the place of a file. As a
-  // slave, the namespace keeps no other file system from being unmounted (mount_namespaces(7)).
+  // The timeout covers a running container that replaces a file with a named pipe. With slave
+  // propagation, the namespace does not block unmounting other file systems (mount_namespaces(7)).
   private String script(String occasion, String servers) {
     List<String> argv =
         new ArrayList<>(List.of("timeout", "600", "unshare", "--mount", "--propagation=slave"));

@@ -9,7 +9,7 @@ import io.cairn.shell.Shell;
 final class RootfsRestore {
   private RootfsRestore() {}
 
-  /** A writable copy of the snapshot, beside the present root. */
+  /** Creates a writable copy of the snapshot next to the current root. */
   static String prepare(ContainerPaths place, String snapshot) {
     return LxcShell.deleteTree(place, place.restored())
         + "\nbtrfs subvolume snapshot -- %s %s > /dev/null"

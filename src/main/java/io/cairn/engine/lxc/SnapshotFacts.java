@@ -53,7 +53,7 @@ final class SnapshotFacts {
         .formatted(Shell.quote(layer.mount()));
   }
 
-  /** The layers of which there are snapshots on that file system. */
+  /** The layers that have snapshots on that file system. */
   static List<LayerName> names(Layer.FileSystem below, NodeFacts facts) {
     return facts.reply(probe(below.name())).filter(Reply::ok).stream()
         .flatMap(reply -> reply.out().lines())
@@ -76,9 +76,7 @@ final class SnapshotFacts {
         .toList();
   }
 
-  /**
-   * The name says which schedule a snapshot belongs to, and the marker says that it is scheduled.
-   */
+  /** The marker identifies a scheduled snapshot, and the name identifies its schedule. */
   private static Snapshot snapshot(
       LayerName layer, SnapshotName name, NodeName node, String created) {
     Optional<String> schedule =

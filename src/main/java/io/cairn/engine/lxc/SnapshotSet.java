@@ -41,7 +41,7 @@ record SnapshotSet(Layer.FileSystem layer, NodeName node, Context context)
         .guard(place().own().guard());
   }
 
-  /** Only subvolumes that the set takes along; paths are told from the top of the file system. */
+  /** All subvolumes are covered by the set. Their paths are relative to the top-level subvolume. */
   private Guard isComplete() {
     return Guard.that(
         "there are only container and snapshot subvolumes on " + layer.name(),
@@ -52,7 +52,7 @@ record SnapshotSet(Layer.FileSystem layer, NodeName node, Context context)
             .formatted(Shell.quote(layer.mount())));
   }
 
-  /** The files of another file system are in no snapshot of this one. */
+  /** A snapshot does not include the files of other file systems mounted below this one. */
   private Guard hasNoSubmounts() {
     return Guard.that(
         "nothing is mounted below " + layer.mount(),
@@ -160,7 +160,7 @@ record SnapshotSet(Layer.FileSystem layer, NodeName node, Context context)
     return step.runs(commands).build();
   }
 
-  /** Everything on the file system that is in no subvolume; containers come one by one. */
+  /** Restores all files outside subvolumes; containers are restored individually. */
   private String files(String top) {
     return "set -- %s %s\n%s"
         .formatted(
@@ -169,7 +169,7 @@ record SnapshotSet(Layer.FileSystem layer, NodeName node, Context context)
             Shell.resource(SnapshotSet.class, "restore-files.sh").strip());
   }
 
-  /** A container that was not there yet when the set was taken stays as it is. */
+  /** Restores a container; one that was created after the set is left unchanged. */
   private String restored(Layer.Lxc container, SnapshotName name) {
     ContainerPaths place = ContainerPaths.of(container, context.cluster());
     String snapshot = path(name.text()) + "/lxc/" + place.name();

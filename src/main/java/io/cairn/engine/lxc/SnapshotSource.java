@@ -8,7 +8,7 @@ import java.util.List;
 sealed interface SnapshotSource permits ContainerSnapshot, SnapshotSet {
   Step create(SnapshotName name);
 
-  /** The current state is kept as another snapshot. */
+  /** Restores the snapshot, and keeps the current state as another snapshot. */
   List<Step> restore(SnapshotName name);
 
   Step delete(SnapshotName name);

@@ -50,7 +50,7 @@ record SubIdAllocation(List<Entry> entries) {
     return new SubIdAllocation(entries);
   }
 
-  /** Whether both files allot it to root. */
+  /** Whether both files allocate the range to root. */
   boolean isRoots(IdRange range) {
     return FILES.stream().allMatch(file -> isRoots(range, file));
   }
@@ -68,12 +68,12 @@ record SubIdAllocation(List<Entry> entries) {
         .findFirst();
   }
 
-  /** The line missing in that file, as a marked block. */
+  /** The range's line for that file, as a marked block. */
   static ManagedFile block(String file, IdRange range) {
     return ManagedFile.block(file, "lxc", range.line());
   }
 
-  /** The files in which the range is not root's yet. */
+  /** The files that do not allocate the range to root yet. */
   List<String> missing(IdRange range) {
     return FILES.stream().filter(file -> !isRoots(range, file)).toList();
   }

@@ -48,7 +48,7 @@ record SubvolumeSchedule(Layer layer, ContainerPaths place, Cluster cluster) {
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
-  /** Those of a node's layers that can have a schedule, whether they have one or not. */
+  /** The schedules of all of a node's layers that can have one, whether declared or not. */
   static List<SubvolumeSchedule> on(NodeName node, Cluster cluster) {
     return cluster.bottomUpOn(node).stream().flatMap(layer -> of(layer, cluster)).toList();
   }
@@ -122,7 +122,7 @@ record SubvolumeSchedule(Layer layer, ContainerPaths place, Cluster cluster) {
         : Optional.empty();
   }
 
-  /** The script that the units run; it needs neither Cairn nor its machine. */
+  /** The script that the units run; it needs neither Cairn nor the computer that Cairn runs on. */
   static ManagedFile script() {
     return SnapshotScript.of(SCRIPT, BEGIN, FUNCTIONS);
   }

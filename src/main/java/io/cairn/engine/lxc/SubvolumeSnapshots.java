@@ -28,7 +28,7 @@ public final class SubvolumeSnapshots {
 
   /** The answer to a request. */
   public sealed interface Answer {
-    /** The steps that fulfil it; their conditions order them. */
+    /** The steps that fulfil the request; their conditions order them. */
     record Steps(List<Step> steps) implements Answer {
       public Steps {
         steps = List.copyOf(steps);
@@ -39,7 +39,7 @@ public final class SubvolumeSnapshots {
     record Refused(String why, String correction) implements Answer {}
   }
 
-  /** The layer's snapshots on every node that shows some, the oldest first. */
+  /** The layer's snapshots on every node that reports any, oldest first. */
   public List<Snapshot> of(Layer layer) {
     return carrier(layer).stream()
         .flatMap(
@@ -104,10 +104,10 @@ public final class SubvolumeSnapshots {
   }
 
   /**
-   * Copies a container, running or not, to a new one that is not started: it is to be declared in
-   * the cluster file, and {@code apply} does the rest.
+   * Copies a container, running or not, to a new one that is not started. The user then declares
+   * the clone in the cluster file, and {@code apply} does the rest.
    *
-   * @param from the snapshot to copy; empty for what is there now
+   * @param from the snapshot to copy; empty for the current state
    */
   public Answer clone(ContainerClone wanted, Optional<SnapshotName> from) {
     Layer.Lxc origin = wanted.origin();
@@ -186,7 +186,7 @@ public final class SubvolumeSnapshots {
     };
   }
 
-  /** Of a layer that has a {@link #carrier}. */
+  /** The snapshot source of a layer that has a {@link #carrier}. */
   private SnapshotSource kept(Layer layer, NodeName node) {
     return layer instanceof Layer.Lxc container
         ? new ContainerSnapshot(container, node, context)

@@ -70,7 +70,7 @@ record DeviceDisk(Layer.Machine layer, NodeName node, DevicePath device, Context
     return new VmPaths(layer).begun();
   }
 
-  /** The device is the one that the file means, and is active on this node. */
+  /** The device is the declared one, and is active on this node. */
   @Override
   public List<Guard> isTheOneMeant() {
     List<Guard> guards = new ArrayList<>();
@@ -139,8 +139,9 @@ record DeviceDisk(Layer.Machine layer, NodeName node, DevicePath device, Context
   }
 
   /**
-   * Writes the image: all but its first MiB, then that without its first 4 KiB, then these. Until
-   * the end it has no partition table, and cannot be taken for whole.
+   * Writes the image in three parts: everything after the first MiB, the rest of that MiB, and
+   * finally the first 4 KiB. Until then the device has no partition table, so it cannot be mistaken
+   * for a complete disk.
    */
   @Override
   public List<Command> write() {

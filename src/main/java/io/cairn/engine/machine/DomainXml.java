@@ -16,9 +16,8 @@ import io.cairn.shell.Script;
  */
 record DomainXml(Layer.Machine layer, Cluster cluster, VmDisk disk, boolean hasKvm) {
   /**
-   * Also without a screen: Debian 13's cloud image has GRUB's terminal gfxterm (package
-   * grub-cloud-amd64), and without a video device it gets no further than "Booting Debian
-   * GNU/Linux".
+   * Needed even for a headless VM: Debian 13's cloud image uses GRUB's terminal gfxterm (package
+   * grub-cloud-amd64), and without a video device it hangs at "Booting Debian GNU/Linux".
    */
   static final String VIDEO =
       """

@@ -73,7 +73,7 @@ record FileDisk(Layer.Machine layer, Layer.FileSystem below, NodeName node, Cont
     };
   }
 
-  /** The owner stays: libvirt gives the file to QEMU's user while the VM runs (qemu.conf). */
+  /** Keeps the owner: libvirt gives the file to QEMU's user while the VM runs (qemu.conf). */
   @Override
   public Optional<Command> restrict(NodeFacts facts) {
     return seen(facts).anyMatch("readable"::equals)

@@ -92,9 +92,9 @@ record Libvirt(Layer.Machine layer, Cluster cluster) implements Hypervisor {
         .formatted(VIRSH, layer.name());
   }
 
-  // /dev/kvm is there on every node, and opens only where the processor can do it.
-  // libvirt keeps its state in files (its documentation, "QEMU driver"): asking the daemon would
-  // wake it each time, and takes seconds on a slow node
+  // /dev/kvm exists on every node, but opens only if the CPU supports virtualization. libvirt keeps
+  // its state in files (its documentation, "QEMU driver"): querying the daemon would wake it each
+  // time, and takes seconds on a slow node
   @Override
   public String probe() {
     return """

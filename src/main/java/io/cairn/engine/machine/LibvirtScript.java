@@ -15,7 +15,7 @@ final class LibvirtScript {
 
   private LibvirtScript() {}
 
-  /** Checked by the shell before it is put in place. */
+  /** The script file, syntax-checked before it is installed. */
   static ManagedFile file() {
     return ManagedFile.whole(PATH, TEXT).checkedBy("sh", "-n", ManagedFile.CANDIDATE);
   }

@@ -31,7 +31,7 @@ sealed interface VmDisk permits DeviceDisk, FileDisk {
     return Optional.empty();
   }
 
-  /** The directories above it in which others than root could replace it. */
+  /** The parent directories in which users other than root could replace the disk. */
   default List<String> writableDirectories(NodeFacts facts) {
     return List.of();
   }
@@ -50,7 +50,7 @@ sealed interface VmDisk permits DeviceDisk, FileDisk {
     return "";
   }
 
-  /** The disk is the one that the file means, and is active on this node. */
+  /** The disk is the declared one, and is active on this node. */
   List<Guard> isTheOneMeant();
 
   /** The disk is complete, so that the VM can boot. */

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** The content of the device below a VM. */
 sealed interface VmDiskContent {
-  /** Nothing. */
+  /** A blank device. */
   record Blank() implements VmDiskContent {}
 
   /** A disk with a partition table, from which a VM can boot. */
@@ -38,7 +38,7 @@ sealed interface VmDiskContent {
   /**
    * The contents of all probed devices.
    *
-   * @param byPath by the device's path as lsblk(8) has it
+   * @param byPath by the device's path as lsblk(8) reports it
    */
   record Contents(Map<String, VmDiskContent> byPath) {
     public Contents {

@@ -62,7 +62,9 @@ public final class VmEngine implements Activatable, Workload, Quiescable, Monito
     return new VmGuide(machine(layer), cluster);
   }
 
-  /** A file on Btrfs has no snapshot of its own, without the files beside it. */
+  /**
+   * Empty for a disk file on Btrfs, which cannot be snapshotted apart from the files next to it.
+   */
   @Override
   public Optional<Layer> snapshotSource(Layer layer, Cluster cluster) {
     return cluster.lowerLayers(layer).stream()

@@ -37,7 +37,7 @@ record VmFacts(
     Optional<Size> size,
     Optional<String> state,
     ReadyState ready) {
-  /** As long as a start waits for {@code ready}. */
+  /** The same time that a start waits for {@code ready}. */
   static final Duration BOOT_TIMEOUT = Duration.ofMinutes(5);
 
   static VmFacts of(Layer.Machine layer, NodeFacts facts) {

@@ -37,12 +37,12 @@ sealed interface VmImage {
     return word.startsWith("/") ? new File(word) : new Debian(word);
   }
 
-  /** False where its kernel is known to need PVH; see {@link XenMode}. */
+  /** False if the image's kernel is known to need PVH; see {@link XenMode}. */
   default boolean mayBootAsPv() {
     return !(this instanceof Debian(var release)) || release.equals("debian/12");
   }
 
-  /** The files that are taken in place of a download, the first that exists. */
+  /** The local files that replace a download; the first that exists is used. */
   default List<String> localFiles() {
     return this instanceof Debian(var release)
         ? Stream.of(".qcow2", ".raw", ".img")

@@ -94,7 +94,10 @@ record VmPlanner(Layer.Machine layer, NodeName node, Context context, NodeFacts 
     return hypervisor().definition(VmDisk.of(layer, node, context), seen, context);
   }
 
-  /** A guest that has booted without a video device gets one at its next start. */
+  /**
+   * Whether the VM was started with another definition. A missing video device alone does not count
+   * if the guest has booted: it gets one at its next start.
+   */
   private boolean isOtherwiseStarted(VmFacts seen) {
     String declared = definition(seen).text();
     return survey

@@ -84,7 +84,7 @@ final class VmProbes {
         .text();
   }
 
-  /** An installer waits for a person. */
+  /** Skipped for an installer, which waits for user input. */
   private static String unbooted(Layer.Machine layer, Hypervisor hypervisor) {
     return VmImage.of(layer.image()) instanceof VmImage.Installer
         ? ""
@@ -105,7 +105,8 @@ final class VmProbes {
   }
 
   // blkid(8) with --probe reads the device, not its cache. Reading a resource whose I/O is
-  // suspended blocks forever. Only its file has a resource's minor number, so all are probed
+  // suspended blocks forever. A resource's minor number is known only from its resource file, so
+  // all are probed
   private static String disks(List<Layer.Machine> layers, Cluster cluster, NodeName node) {
     String devices =
         layers.stream()

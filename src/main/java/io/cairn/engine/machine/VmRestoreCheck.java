@@ -20,7 +20,7 @@ final class VmRestoreCheck {
 
   private VmRestoreCheck() {}
 
-  /** Xen reads a boot menu where QEMU wants a boot sector. */
+  /** KVM only: Xen reads a boot menu from the disk, whereas QEMU needs a boot sector. */
   private static boolean isOf(Layer.Machine layer) {
     return layer.by() == Layer.Hypervisor.KVM;
   }

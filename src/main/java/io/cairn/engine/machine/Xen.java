@@ -39,8 +39,8 @@ record Xen(Layer.Machine layer, Cluster cluster) implements Hypervisor {
   }
 
   /**
-   * As xl.cfg(5) and xl-disk-configuration(5) have it. GRUB for Xen runs inside the machine, and
-   * reads the menu on its disk.
+   * The domain configuration (xl.cfg(5), xl-disk-configuration(5)). GRUB for Xen runs inside the
+   * VM, and reads the menu on its disk.
    */
   @Override
   public ManagedFile definition(VmDisk disk, VmFacts seen, Context context) {
@@ -153,7 +153,7 @@ record Xen(Layer.Machine layer, Cluster cluster) implements Hypervisor {
     return "the node was booted without Xen";
   }
 
-  /** The driver of the disk looks at its size with each request (xen-blkback, xen_vbd_resize). */
+  /** Not needed: the disk driver checks the size on each request (xen-blkback, xen_vbd_resize). */
   @Override
   public Optional<String> enlarge(VmDisk disk) {
     return Optional.empty();

@@ -28,8 +28,8 @@ enum XenMode {
   }
 
   /**
-   * The same on all nodes. An existing VM keeps its mode, since its kernel may know no other; PVH
-   * in one node's configuration is how an administrator switches.
+   * The mode, the same on all nodes. An existing VM keeps its mode, since its kernel may support no
+   * other; an administrator switches by setting PVH in one node's configuration.
    */
   static XenMode of(Layer.Machine layer, Context context) {
     List<NodeFacts> nodes =
@@ -59,7 +59,7 @@ enum XenMode {
         .find();
   }
 
-  /** Its two lines of xl.cfg(5). */
+  /** The mode's two lines of xl.cfg(5). */
   String configuration() {
     return "type = \"%s\"\nkernel = \"/usr/lib/grub-xen/%s\"".formatted(type, loader);
   }

@@ -19,7 +19,7 @@ final class XenScript {
     return "/run/cairn/machines/" + name + ".seed";
   }
 
-  /** Checked by the shell before it is put in place. */
+  /** The script file, syntax-checked before it is installed. */
   static ManagedFile file() {
     return ManagedFile.whole(PATH, TEXT).checkedBy("sh", "-n", ManagedFile.CANDIDATE);
   }
