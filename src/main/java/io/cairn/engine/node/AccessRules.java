@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * supported system.
  */
 final class AccessRules {
-  // its os-release(5) is that of Debian
+  // Proxmox VE has Debian's os-release(5), so it is recognized by this package
   private static final String PROXMOX = "pve-manager";
 
   private AccessRules() {}
@@ -41,7 +41,9 @@ final class AccessRules {
     return findings;
   }
 
-  /** Why a node gave no facts: the words are those of ssh(1), or of Cairn's own greeting there. */
+  /**
+   * The reason why a node gave no facts, from the message of ssh(1) or of Cairn's own handshake.
+   */
   static Finding unreachable(Cluster cluster, NodeName node, String why) {
     if (why.contains("Host key verification failed")) {
       return hostKey(cluster.node(node).ssh(), node, why);
@@ -73,7 +75,7 @@ final class AccessRules {
         + ssh.host();
   }
 
-  // ssh's own text is a page of capitals without the one question that matters
+  // ssh's own warning is a page of capitals, and omits the one question that matters
   private static Finding hostKey(SshTarget ssh, NodeName node, String why) {
     boolean changed = why.contains("IDENTIFICATION HAS CHANGED");
     String seen =

@@ -6,7 +6,9 @@ import java.util.Optional;
 final class AptPolicy {
   private AptPolicy() {}
 
-  /** Whether apt could install that package; a package that is not in the text is unknown to it. */
+  /**
+   * Whether apt could install that package; a package missing from the output is unknown to apt.
+   */
   static boolean hasCandidate(String policy, String name) {
     Optional<String> candidate =
         policy

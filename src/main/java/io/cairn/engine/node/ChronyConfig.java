@@ -18,11 +18,10 @@ final class ChronyConfig {
   /** Read by Debian's chrony.conf through its {@code confdir}. */
   static final String PATH = "/etc/chrony/conf.d/cairn.conf";
 
-  // polled every 16 to 64 s: it is a link of our own, and after a restart of both nodes they shall
-  // agree soon.
-  // chrony.conf(5), local: in orphan mode every node polls all others, the one with the smallest
-  // reference id serves its own clock, and only when no real source is left. 10 is far below any
-  // real server, whose strata are 1 to 4.
+  // polled every 16 to 64 s: the link is private, and the nodes should agree soon after both
+  // reboot. chrony.conf(5), local: in orphan mode every node polls all others, and the one with the
+  // smallest reference ID serves its own clock, but only when no real source is left. Stratum 10
+  // ranks far below real servers, whose strata are 1 to 4.
   private static final String ORPHAN = "local stratum 10 orphan\n";
 
   private ChronyConfig() {}
@@ -38,9 +37,9 @@ final class ChronyConfig {
   }
 
   /**
-   * A line for each node, written once for all: a thousand nodes have a thousand in each file.
+   * One line per node, built once for all files: with a thousand nodes, each file has a thousand.
    *
-   * @param own where each node's is, which its own file leaves out
+   * @param own the position of each node's line, which its own file leaves out
    */
   private record Lines(String all, Map<NodeName, Span> own) {
     private record Span(int begin, int end) {}
@@ -66,7 +65,7 @@ final class ChronyConfig {
     }
   }
 
-  /** One address of each other node, best its own in the replication network. */
+  /** One address of each other node, preferably the one in the replication network. */
   static List<IpAddress> peers(Cluster cluster, NodeName self) {
     return cluster.nodes().values().stream()
         .filter(node -> !node.name().equals(self))

@@ -49,7 +49,7 @@ record Clocks(Map<NodeName, Clock> all, Duration right) {
 
   /** The adjustment that a clock needs. */
   sealed interface Adjustment {
-    /** How far it jumps; backwards where negative. */
+    /** The size of the jump; negative for backwards. */
     Duration jump();
 
     /** A step by chrony, which knows the right time. */
@@ -114,7 +114,7 @@ record Clocks(Map<NodeName, Clock> all, Duration right) {
     return turning || misled ? Optional.of(new Adjustment.Renew()) : Optional.empty();
   }
 
-  /** Whether it is far from the others, and chrony does not know better. */
+  /** Whether the clock is far from the others, and chrony is not correcting it. */
   private boolean isWrong(Clock clock) {
     return isFar(clock.ahead()) && isFar(clock.believed()) && !clock.followsRealSource();
   }

@@ -99,7 +99,7 @@ final class HostsFile {
     return text.toString();
   }
 
-  /** The address that the node's name stands for; empty where the file names no literal one. */
+  /** The address that the node's name resolves to; empty if the file has no literal address. */
   static Optional<IpAddress> address(Cluster cluster, Node node) {
     return node.ssh()
         .address()
@@ -142,7 +142,7 @@ final class HostsFile {
     entries.computeIfAbsent(address, _ -> new ArrayList<>()).add(name);
   }
 
-  /** The whole text with the block, and without any loopback line's claim to the node's name. */
+  /** The whole text with the block, and with the node's name removed from loopback lines. */
   String withoutLoopback(NodeName self, ManagedFile block) {
     if (!(block.content() instanceof ManagedFile.Content.Block own)) {
       throw new IllegalArgumentException("not a block: " + block);
@@ -159,12 +159,12 @@ final class HostsFile {
     return text + own.begin() + "\n" + own.text() + own.end() + "\n";
   }
 
-  /** Whether a loopback line claims the node's name. */
+  /** Whether a loopback line has the node's name. */
   boolean hasLoopback(NodeName self) {
     return lines.stream().anyMatch(line -> isLoopback(line) && !without(line, self).equals(line));
   }
 
-  /** Names with a domain that a line outside Cairn's block, or its own one, has for the node. */
+  /** The node's fully qualified names, on lines inside or outside Cairn's block. */
   List<String> longNames(NodeName self) {
     return lines.stream()
         .filter(line -> !line.startsWith("#") && mayHaveLongName(line))
@@ -174,7 +174,7 @@ final class HostsFile {
         .toList();
   }
 
-  /** The first address outside Cairn's block, other than a loopback one, of each name there. */
+  /** For each name outside Cairn's block, its first address that is not a loopback address. */
   Map<String, String> elsewhere() {
     Map<String, String> addresses = new HashMap<>();
     boolean inside = false;
@@ -210,8 +210,8 @@ final class HostsFile {
   }
 
   /**
-   * Whether a dot follows the first blank. The files of many nodes name them all, so what can be
-   * seen without taking each line apart is looked at first.
+   * Whether a dot follows the first blank. A cheap test that avoids splitting every line, since
+   * each node's file lists all nodes.
    */
   private static boolean mayHaveLongName(String line) {
     int dot = line.lastIndexOf('.');

@@ -28,7 +28,7 @@ final class HostsPlanner {
   private static List<Step> plan(Cluster cluster, NodeName node, NodeFacts facts, String text) {
     HostsFile existing = HostsFile.parse(text);
     ManagedFile block = HostsFile.block(cluster, node, existing);
-    // where the file names no address, that line alone knows the name
+    // if the cluster file has no address, only the loopback line resolves the name
     boolean loopback =
         existing.hasLoopback(node) && HostsFile.address(cluster, cluster.node(node)).isPresent();
     if (block.isIn(facts) && !loopback) {

@@ -27,7 +27,7 @@ record KernelModules(
 
   private static final Pattern NOT_FOUND = Pattern.compile("Module (\\S+) not found");
 
-  /** A module that can be loaded, with its version where it says one. */
+  /** A module that can be loaded, with its version if it reports one. */
   record Module(String name, Optional<String> version) {}
 
   /** The presence of the running kernel in {@code /lib/modules}. */
@@ -54,7 +54,7 @@ record KernelModules(
       } else if (line.startsWith("install ")) {
         forbidden.add(line.split(" ")[1]);
       } else if (line.startsWith("filename:")) {
-        // "(builtin)" needs no file, and has its name in a line before
+        // "(builtin)" has no file; its name is on an earlier line
         inFile = value.startsWith("/");
         if (inFile) {
           available.add(new Module(name(value), Optional.empty()));

@@ -21,12 +21,12 @@ final class Needrestart {
   private static final String PATH = "/etc/needrestart/conf.d/cairn.conf";
   private static final String PREFIX = "needrestart: ";
 
-  /** The part of the probe of packages that prints the file. */
+  /** The part of the package probe that prints the file. */
   static final String PROBE = "[ ! -e %1$s ] || sed 's/^/%2$s/' %1$s".formatted(PATH, PREFIX);
 
   private Needrestart() {}
 
-  /** Empty where needrestart is not installed, or has the file. */
+  /** Installs the file; empty if needrestart is not installed, or the file is up to date. */
   static Optional<Step> plan(Cluster cluster, NodeName node, NodeFacts facts) {
     if (!facts.system().packages().containsKey("needrestart")) {
       return Optional.empty();

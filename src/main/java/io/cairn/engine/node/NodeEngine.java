@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class NodeEngine implements Engine {
   private final NodeNeeds needs;
 
-  /** With the engines whose layers need something of a node's system. */
+  /** Takes the engines whose layers need packages or kernel modules. */
   NodeEngine(List<Engine> others) {
     this.needs = new NodeNeeds(others);
   }
@@ -58,7 +58,7 @@ public final class NodeEngine implements Engine {
     return List.copyOf(steps);
   }
 
-  /** The nodes ask each other for the time where nobody else answers. */
+  /** The nodes use each other as NTP servers when no other source answers. */
   @Override
   public List<FirewallPorts> ports(NodeName node, Context context) {
     Cluster cluster = context.cluster();

@@ -28,7 +28,7 @@ record NodeNeeds(List<Engine> engines) {
     engines = List.copyOf(engines);
   }
 
-  /** Everything that may be needed, whichever system is there, and whatever keeps its time now. */
+  /** All packages that may be needed, on any distribution and with any time service. */
   SequencedSet<String> packages(Cluster cluster, NodeName node) {
     SequencedSet<String> packages = new TreeSet<>();
     for (Distribution distribution : Distribution.ALL) {

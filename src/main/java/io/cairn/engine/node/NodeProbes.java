@@ -41,10 +41,10 @@ final class NodeProbes {
     return cluster.bottomUpOn(node).stream().anyMatch(Layer.Drbd.class::isInstance);
   }
 
-  /** The output of {@link #SERVICES} if {@code lxc.service} waits in vain at boot. */
+  /** The output of {@link #SERVICES} if {@code lxc.service} waits needlessly at boot. */
   static final String WAITS = "lxc waits";
 
-  // for 30 s, for the bridge of a lxc-net.service that is masked (lxc: lxc-containers,
+  // it waits 30 s for the bridge of a masked lxc-net.service (lxc: lxc-containers,
   // wait_for_bridge); the last assignment counts
   private static final String LXC_WAITS =
       """
@@ -53,9 +53,9 @@ final class NodeProbes {
       then echo '%s'; fi"""
           .formatted(WAITS);
 
-  // modinfo(8) goes on after a module that it does not find, and says so. It reads each
-  // file as a whole, so what is in the kernel is not asked for. Without the directory of the
-  // running kernel nothing can be loaded any more
+  // modinfo(8) reports a missing module and continues. It reads each module file completely, so
+  // modules that are already in the kernel are skipped. Without the running kernel's directory no
+  // module can be loaded
   private static String modules(SequencedSet<String> wanted) {
     return """
         command -v modinfo > /dev/null || exit 127
@@ -72,7 +72,7 @@ final class NodeProbes {
         .formatted(String.join(" ", wanted), String.join("|", wanted));
   }
 
-  // apt is asked only about what is not installed: it takes a second to read its lists
+  // apt is queried only for missing packages: it takes a second to read its lists
   private static String candidates(SequencedSet<String> wanted) {
     return """
         wanted='%s'
@@ -88,8 +88,7 @@ final class NodeProbes {
         .formatted(String.join(" ", wanted));
   }
 
-  // timesyncd marks by that file that it has set the clock since boot
-  // (systemd-timesyncd.service(8))
+  // timesyncd creates that file once it has set the clock since boot (systemd-timesyncd.service(8))
   private static final String TIME_SCRIPT =
       """
       for service in %s; do

@@ -24,9 +24,9 @@ import java.util.stream.Stream;
  * reported.
  */
 final class NodeRules {
-  // below this not even the files of a plan with their predecessors, and the journal, are safe
+  // the minimum for the files of a plan, their previous versions, and the journal
   private static final Size LEAST = Size.mebibytes(64);
-  // what an initial RAM disk gains by lvm2, mdadm and thin-provisioning-tools, and some more
+  // the growth of an initramfs by lvm2, mdadm and thin-provisioning-tools, plus a margin
   private static final Size RESERVE = Size.mebibytes(64);
   // the packages of all layers, unpacked, take about 150 MiB on Debian 12, and apt's archive as
   // much
@@ -77,7 +77,7 @@ final class NodeRules {
   private static Optional<Finding> missing(NodeName node, NodeFacts facts, KernelModules modules) {
     List<String> missing = new ArrayList<>(modules.missing());
     if (modules.kernel() == KernelModules.Kernel.INSTALLED) {
-      // the DRBD engine says it, with the version that it wants
+      // the DRBD engine reports this module, with the version that it requires
       missing.remove("drbd");
     }
     if (missing.isEmpty()) {
@@ -131,7 +131,7 @@ final class NodeRules {
   private static List<Finding> freeSpace(NodeName node, NodeFacts facts, boolean installs) {
     List<Finding> findings = new ArrayList<>();
     Size wanted = installs ? FOR_PACKAGES : LEAST;
-    // packages can bring a new initial RAM disk; otherwise nothing is written to /boot
+    // packages can rebuild the initramfs; otherwise nothing is written to /boot
     Size boot = installs ? forInitrd(facts) : Size.mebibytes(0);
     boolean apart = facts.mounts().at("/boot").isPresent();
     Map<String, Size> minimums =
@@ -149,7 +149,7 @@ final class NodeRules {
     return findings;
   }
 
-  // the new one is written beside the old one (update-initramfs(8))
+  // the new initramfs is written next to the old one (update-initramfs(8))
   private static Size forInitrd(NodeFacts facts) {
     long largest =
         facts.reply(NodeProbes.CANDIDATES).stream()

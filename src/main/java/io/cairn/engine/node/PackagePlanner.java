@@ -36,7 +36,7 @@ final class PackagePlanner {
     List<Step> steps = new ArrayList<>();
     SequencedSet<String> missing = needs.missing(cluster, node, facts);
     if (!missing.isEmpty()) {
-      // a server's lists count only from the moment on at which they were signed
+      // apt rejects package lists that are dated in the future, so the clock is set first
       steps.add(install(cluster, node, missing, facts).needs(TimePlanner.set(context)).build());
     }
     if (says(facts, NodeProbes.WAITS)) {
@@ -76,8 +76,8 @@ final class PackagePlanner {
         .map(Command::script)
         .ifPresent(commands::add);
     if (missing.contains("lxc")) {
-      // it would start at once a bridge lxcbr0 with its own DHCP server and address translation;
-      // containers of Cairn connect to the bridge that the file names
+      // lxc-net would immediately start a bridge lxcbr0 with its own DHCP server and NAT; Cairn's
+      // containers use the bridge that the cluster file names
       commands.add(Command.exec("systemctl", "mask", "--", "lxc-net.service"));
       commands.add(Command.put(NO_BRIDGE));
     }
@@ -92,7 +92,8 @@ final class PackagePlanner {
       commands.add(Command.script(AptCommands.installing("--no-remove", first)));
     }
     if (missing.contains(NodeNeeds.CHRONY)) {
-      // apart, for it may take the place of systemd-timesyncd, and only it may remove anything
+      // separately, because chrony may replace systemd-timesyncd, and no other package may remove
+      // anything
       commands.add(Command.script(AptCommands.installing("", List.of(NodeNeeds.CHRONY))));
     }
     return commands;

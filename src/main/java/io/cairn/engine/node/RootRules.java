@@ -16,12 +16,12 @@ final class RootRules {
   private static final String NEEDED =
       "Managing disks, networks and packages requires root. Without root privileges, much of the node's state is not even visible.";
 
-  // sudoers(5) wants its files edited so: a mistake in one of them ends all sudo
+  // sudoers(5) recommends visudo: a syntax error in any file disables sudo altogether
   private static final String EDIT = "  visudo -f /etc/sudoers.d/cairn";
 
   private RootRules() {}
 
-  /** The login has no rights there, in the words of sudo(8). */
+  /** The login has no root privileges on the node; quotes the message of sudo(8). */
   static Finding refused(NodeName node, String why) {
     return Finding.error(Code.NODE_NOT_ROOT)
         .at(Location.of(node))

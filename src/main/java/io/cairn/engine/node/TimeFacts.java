@@ -30,7 +30,7 @@ record TimeFacts(
     sources = List.copyOf(sources);
   }
 
-  /** The time services that are known, by their units' names without {@code .service}. */
+  /** The known time services, by unit name without {@code .service}. */
   static final List<String> SERVICES =
       List.of("chrony", "systemd-timesyncd", "ntpsec", "ntp", "openntpd");
 
@@ -43,22 +43,21 @@ record TimeFacts(
   /**
    * The tracking report of chronyc(1).
    *
-   * @param source what it follows; its own address 127.127.1.1 or nothing where it follows nobody
+   * @param source the selected time source; 127.127.1.1 or empty if there is none
    * @param stratum 0 while not synchronised
-   * @param correction what chronyd still has to add to the system clock: negative where that is
-   *     fast
+   * @param correction the offset that chronyd still has to add to the system clock; negative if the
+   *     clock is fast
    */
   record Tracking(String source, int stratum, Duration correction, boolean synchronised) {
-    // those of time servers are 1 to 4, and nodes that are left alone serve as 10 (see
-    // ChronyConfig)
+    // time servers have strata 1 to 4; nodes in orphan mode serve stratum 10 (see ChronyConfig)
     private static final int ALONE = 10;
 
-    /** Whether it follows its own clock (chronyc(1), tracking). */
+    /** Whether chronyd follows the local clock (chronyc(1), tracking). */
     boolean isAlone() {
       return source.isEmpty() || source.equals("127.127.1.1");
     }
 
-    /** Whether its time comes from outside the cluster. */
+    /** Whether the time comes from outside the cluster. */
     boolean isFromOutside() {
       return synchronised && !isAlone() && stratum < ALONE;
     }
@@ -69,11 +68,11 @@ record TimeFacts(
     /** chrony, configured by Cairn. */
     record Chrony() implements Keeper {}
 
-    /** Another service that runs there already; it is left alone. */
+    /** Another service that already runs on the node; it is left alone. */
     record Other(String service) implements Keeper {}
   }
 
-  /** Another service stays where it runs, systemd-timesyncd only as long as it has the time. */
+  /** Keeps another running service; systemd-timesyncd only if it has synchronized the clock. */
   Keeper keeper() {
     for (String other : List.of("ntpsec", "ntp", "openntpd")) {
       if (isActive(other)) {
@@ -121,7 +120,7 @@ record TimeFacts(
         active, text.contains("timesyncd synchronised\n"), tracking, sources, booted);
   }
 
-  // reference id, its name or address, stratum, reference time, system time (seconds that the clock
+  // reference ID, its name or address, stratum, reference time, system time (seconds that the clock
   // is slow: chrony's client.c, print_report), ..., leap status last
   private static Optional<Tracking> tracking(String[] fields) {
     try {

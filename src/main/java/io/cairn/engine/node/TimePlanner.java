@@ -109,7 +109,7 @@ final class TimePlanner {
       // start, chronyd steps to the time that it has measured
       commands.add(Command.exec("systemctl", "stop", "--", "chrony.service"));
     }
-    // whatever the time is by now, it is off by the same
+    // a relative change, since the offset stays the same however late the step runs
     String seconds = (jump.isNegative() ? "" : "+") + ClockRules.seconds(jump);
     commands.add(Command.exec("date", "--utc", "--set=" + seconds + " seconds"));
     return commands;
@@ -160,7 +160,7 @@ final class TimePlanner {
                 : "its configuration differs from the cluster file")
         .runs(
             Command.put(file),
-            // its package enables it, and enabling it again would read all unit files again
+            // the package enables the service, and enabling it again would reload all unit files
             Command.script(
                 "systemctl --quiet is-enabled chrony.service || systemctl enable --quiet -- chrony.service"),
             // chronyd reads conf.d only when it starts (chrony.conf(5), confdir)
@@ -181,7 +181,7 @@ final class TimePlanner {
   }
 
   private static Guard hasSources(List<IpAddress> peers) {
-    // its control socket answers a moment after the service counts as started
+    // chronyd's control socket answers only a moment after the service has started
     return Guard.that(
         "chronyd responds and has the other nodes as sources",
         """

@@ -54,7 +54,7 @@ record AgentSettings(Members members, Engines engines) {
     return clientNetworks(resource).flatMap(each -> each.ping().or(each::gateway).stream());
   }
 
-  /** Those of its floating IPs, containers and VMs. */
+  /** The networks of the resource's floating IPs, containers and VMs. */
   private Stream<Network> clientNetworks(Layer.Drbd resource) {
     Cluster cluster = members.cluster();
     return cluster.upFrom(resource).stream()

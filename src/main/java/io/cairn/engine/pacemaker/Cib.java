@@ -17,7 +17,7 @@ record Cib(Members members, OperationTimeouts limits) {
 
   private static final String NODE_CLONE = CibElement.OURS_FIXED + "nodes";
 
-  /** On a node whose replica is banned: its peer has written without it. */
+  /** The attribute of a node whose replica is banned, because its peer has newer writes. */
   static String behind(Layer.Drbd resource) {
     return "cairn-behind-" + resource.name();
   }
@@ -55,10 +55,10 @@ record Cib(Members members, OperationTimeouts limits) {
 
   private CibElement options(CibFencing fencing) {
     List<String> options = new ArrayList<>(fencing.options());
-    // as often as migration-threshold says, as with everything else that fails
+    // a failed start is retried up to migration-threshold, like any other failure
     options.addAll(List.of("start-failure-is-fatal", "false"));
-    // above it Pacemaker starts one thing after the other; and when a node has just died, all that
-    // waits for DRBD counts as load (proc_loadavg(5))
+    // above this load Pacemaker serializes its actions; and right after a node failure, every
+    // process that waits for DRBD counts as load (proc_loadavg(5))
     options.addAll(List.of("load-threshold", "1000%"));
     // Without quorum a stop would block: in DRBD's suspended I/O, or in GFS2's locks (Clusters from
     // Scratch, "Convert Storage to Active/Active"). The other side fences before it takes over.
@@ -102,7 +102,8 @@ record Cib(Members members, OperationTimeouts limits) {
                 "200",
                 "migration-threshold",
                 "3",
-                // with failback, a preferred node on which it fails is tried again that often
+                // with failback, a preferred node on which the resource fails is retried at this
+                // interval
                 "failure-timeout",
                 members.cluster().policy().failback() ? "1h" : "10min"),
             CibElement.of("operations")
@@ -172,7 +173,8 @@ record Cib(Members members, OperationTimeouts limits) {
     String id = id(resource);
     List<CibElement> all = new ArrayList<>();
     all.add(CibElement.location(id, "prefer", preferred, "50"));
-    // a bonus for the others: a negative score would keep it off the only node that can run it
+    // a bonus for the other nodes: a negative score would keep the resource off the only node that
+    // can run it
     all.add(rule(id, "connected", "1000", new Test(avoid(resource), "ne", "yes")));
     if (members.cluster().policy().failback()) {
       all.add(

@@ -23,7 +23,7 @@ import org.xml.sax.helpers.DefaultHandler;
 record CibElement(String tag, SequencedMap<String, String> attributes, List<CibElement> inner) {
   static final String OURS = "cairn-";
 
-  /** Begins the ids that are not made of a layer's name, and so must not collide with one. */
+  /** The prefix of IDs that are not derived from a layer's name, and must not collide with one. */
   static final String OURS_FIXED = "cairn_";
 
   CibElement {
@@ -31,7 +31,7 @@ record CibElement(String tag, SequencedMap<String, String> attributes, List<CibE
     inner = List.copyOf(inner);
   }
 
-  /** One with these attributes, name by value. */
+  /** An element with these attributes, given as alternating names and values. */
   static CibElement of(String tag, String... attributes) {
     SequencedMap<String, String> all = new LinkedHashMap<>();
     for (int i = 0; i < attributes.length; i += 2) {
@@ -74,7 +74,7 @@ record CibElement(String tag, SequencedMap<String, String> attributes, List<CibE
     return value.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
   }
 
-  /** Everything of Cairn's in it by its id: the tag with all attributes, in words to compare. */
+  /** Cairn's elements in this tree by ID, each as its tag and attributes in comparable text. */
   SequencedMap<String, String> ours() {
     SequencedMap<String, String> ours = new LinkedHashMap<>();
     gather(ours);
@@ -89,7 +89,7 @@ record CibElement(String tag, SequencedMap<String, String> attributes, List<CibE
     inner.forEach(each -> each.gather(ours));
   }
 
-  /** All elements of that tag in it, at any depth. */
+  /** All elements with that tag in this tree, at any depth. */
   List<CibElement> all(String wanted) {
     List<CibElement> all = new ArrayList<>();
     if (tag.equals(wanted)) {
@@ -109,7 +109,7 @@ record CibElement(String tag, SequencedMap<String, String> attributes, List<CibE
       factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
       factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
       DocumentBuilder builder = factory.newDocumentBuilder();
-      // the usual one prints
+      // the parser's own handler would print errors
       builder.setErrorHandler(new DefaultHandler());
       return Optional.of(
           of(builder.parse(new InputSource(new StringReader(text))).getDocumentElement()));

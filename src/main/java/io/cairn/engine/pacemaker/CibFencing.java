@@ -7,16 +7,18 @@ import java.util.List;
 
 /** The fencing part of the CIB: options, devices, topology (Pacemaker Explained 2.1, "Fencing"). */
 record CibFencing(Members members) {
-  /** Seconds; the same for a monitor as for fencing: a device that is in time for that works. */
+  /**
+   * Seconds; the same for monitoring as for fencing, since a device that can fence in time works.
+   */
   private static final int DEVICE_TIMEOUT = 120;
 
-  /** Seconds that a device has where the watchdog follows it: that one never fails. */
+  /** The timeout in seconds of a device that is followed by the watchdog, which never fails. */
   private static final int BEFORE_WATCHDOG = 30;
 
-  /** The device that the fencer has as soon as stonith-watchdog-timeout is set. */
+  /** The fencer's implicit device, which exists once stonith-watchdog-timeout is set. */
   private static final String WATCHDOG = "watchdog";
 
-  /** Cluster options, name and value in turn. */
+  /** The cluster options, as alternating names and values. */
   List<String> options() {
     List<String> options =
         new ArrayList<>(
@@ -25,13 +27,15 @@ record CibFencing(Members members) {
                 "true",
                 "stonith-timeout",
                 timeout() + "s",
-                // after 10, a BMC that is back would not be tried for a quarter of an hour
+                // after the default of 10 attempts, a recovered BMC would not be tried for 15
+                // minutes
                 "stonith-max-attempts",
                 "1000000"));
     if (members.haveWatchdogs()) {
       options.addAll(
           List.of("stonith-watchdog-timeout", Timing.of(members).stonithWatchdog() + "s"));
-      // a node that hears of its own fencing reboots; by default it would stay out of the cluster
+      // a node that is notified of its own fencing reboots; by default it would stay out of the
+      // cluster
       options.addAll(List.of("fence-reaction", "panic"));
     }
     return options;
@@ -58,10 +62,11 @@ record CibFencing(Members members) {
             CibElement.set(
                 "meta_attributes",
                 id,
-                // or devices are spread again when a node joins, and each is unmonitored meanwhile
+                // otherwise devices are rebalanced when a node joins, and are unmonitored meanwhile
                 "resource-stickiness",
                 "1",
-                // each start of a silent one holds up the scheduler; it can fence while stopped
+                // each start of an unresponsive device delays the scheduler; a stopped device can
+                // still fence
                 "migration-threshold",
                 "1",
                 "failure-timeout",
@@ -78,7 +83,7 @@ record CibFencing(Members members) {
     String node = device.node().text();
     List<String> all = new ArrayList<>(List.of("command", device.command(), "of", node));
     all.addAll(tieBreak());
-    // nobody waits for its power to come back: see Scripts.POWER_ON
+    // fencing does not wait for the node to power on again: see Scripts.POWER_ON
     all.addAll(List.of("pcmk_host_list", node, "pcmk_reboot_action", "off"));
     if (members.haveWatchdogs()) {
       all.addAll(List.of("limit", Integer.toString(BEFORE_WATCHDOG)));

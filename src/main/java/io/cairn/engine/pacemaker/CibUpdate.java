@@ -94,7 +94,7 @@ record CibUpdate(Context context, Members members, boolean dropsWatchdogTimeout)
     return Condition.node("boards", node);
   }
 
-  /** From the nodes that would fence: a node need not reach its own BMC. */
+  /** Tests each device from the nodes that would use it: a node need not reach its own BMC. */
   private Stream<Step> ask(NodeName node) {
     List<Command> questions =
         members.fenceDevices().stream()
@@ -112,7 +112,7 @@ record CibUpdate(Context context, Members members, boolean dropsWatchdogTimeout)
                 .build());
   }
 
-  // Everything is tried in a copy first (cibadmin(8), CIB_file); then it is one change
+  // All changes are made in a copy first (cibadmin(8), CIB_file), then applied as one update
   private String telling(List<String> obsolete) {
     String without =
         obsolete.stream()

@@ -23,9 +23,9 @@ record CorosyncConfig(Members members) {
   }
 
   /**
-   * A token that is not back within 1/4.2 of its time is sent again (corosync.conf(5),
-   * token_retransmit), and two nodes agree within a fifth. The quickest answer counts, so that a
-   * busy moment refuses nothing; nor does a link that lets no ping through.
+   * Checks the links' round-trip time. The token is retransmitted after 1/4.2 of its timeout
+   * (corosync.conf(5), token_retransmit), and two nodes reach consensus within a fifth. The fastest
+   * reply counts, so that a load peak does not fail the guard; nor does a link that blocks ping.
    */
   Guard fitsTheLinks(NodeName node) {
     int most = timing().tokenMillis() / 5;
@@ -58,7 +58,7 @@ record CorosyncConfig(Members members) {
         .isPresent();
   }
 
-  /** The nodes in a node's file, by their numbers. */
+  /** The nodes in a node's corosync.conf, in the order of their node IDs. */
   static List<String> numbered(NodeFacts facts) {
     return NAME.matcher(facts.file(PATH).found().orElse(""))
         .results()
@@ -112,9 +112,10 @@ record CorosyncConfig(Members members) {
     return ManagedFile.whole(PATH, text.append("}\n").toString());
   }
 
-  // Without a witness one of two may go on alone, but not begin alone: each would fence the other.
-  // With one, where the two lose only each other, the heuristic gives its vote to the node with a
-  // DRBD primary, or with the newer replica after a reboot (corosync-qdevice(8), ffsplit).
+  // Without a witness one of two nodes may keep quorum alone, but not gain it alone: each would
+  // fence the other. With a witness, if the two lose only each other, the heuristic gives its vote
+  // to the node with a DRBD primary, or with the newer replica after a reboot (corosync-qdevice(8),
+  // ffsplit).
   private String quorum() {
     return members
         .witness()

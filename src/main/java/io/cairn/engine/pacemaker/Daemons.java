@@ -24,7 +24,7 @@ record Daemons(Members members, NodeName node, NodeFacts facts) {
     return new CorosyncConfig(members);
   }
 
-  /** Of SBD; none without watchdogs. */
+  /** The files of SBD; none without watchdogs. */
   static List<ManagedFile> sbdFiles(Members members) {
     return members.haveWatchdogs() ? new Sbd(Timing.of(members)).files() : List.of();
   }
@@ -39,7 +39,7 @@ record Daemons(Members members, NodeName node, NodeFacts facts) {
         || sbdFiles(members).stream().anyMatch(file -> !file.isIn(facts));
   }
 
-  /** Corosync reloads its token; a quorum device and SBD are read only at its start. */
+  /** Corosync can reload its token timeout; a quorum device and SBD are read only at its start. */
   private boolean needsRestart() {
     boolean isReloadable = corosync().differsInTimes(facts);
     return !seen().isUp() || !isReloadable || changesSbd();
@@ -54,7 +54,7 @@ record Daemons(Members members, NodeName node, NodeFacts facts) {
     return seen().startsWithCorosync(Qdevice.UNIT);
   }
 
-  /** The step, still without what it needs of other steps; empty where all is as declared. */
+  /** The step, without its dependencies on other steps; empty if everything is as declared. */
   Optional<Step.Builder> step() {
     List<Command> commands = new ArrayList<>();
     List<String> why = new ArrayList<>();
@@ -98,7 +98,7 @@ record Daemons(Members members, NodeName node, NodeFacts facts) {
       step.guard(Sbd.WATCHDOG_IS_FREE);
     }
     if (leavesCluster()) {
-      // its resources are in maintenance mode meanwhile, and go on running
+      // the resources are in maintenance mode meanwhile, and keep running
       step.mark(PlanSymbol.CHANGE).effect(Effect.DISRUPTIVE).runs(Command.script(rejoined()));
     }
     return Optional.of(step);
@@ -136,7 +136,7 @@ record Daemons(Members members, NodeName node, NodeFacts facts) {
     return commands;
   }
 
-  /** Before the next node leaves. */
+  /** Shell that waits until the node has rejoined, before the next node leaves. */
   private String rejoined() {
     return """
         waited=0

@@ -32,7 +32,7 @@ public record FenceDevice(NodeName node, int level, Fence fence) {
           "A.send = lambda a, r, **k: a.init_poolmanager(1, 1, assert_fingerprint=pin) or send(a, r, **dict(k, verify=False, proxies=None))",
           "runpy.run_path(sys.argv[0], run_name=__name__)");
 
-  /** Those of a node, in the order in which they are tried. */
+  /** The devices of a node, in the order in which they are tried. */
   public static List<FenceDevice> of(NodeName node, Cluster cluster) {
     List<Fence> all = cluster.node(node).fencing().devices();
     return IntStream.range(0, all.size())
@@ -40,12 +40,12 @@ public record FenceDevice(NodeName node, int level, Fence fence) {
         .toList();
   }
 
-  /** Names its password file and its resource. */
+  /** The name used in the device's password file and resource ID. */
   String key() {
     return level == 1 ? node.text() : node + "_" + level;
   }
 
-  /** Its resource in Pacemaker. */
+  /** The ID of the device's Pacemaker resource. */
   String id() {
     return CibElement.OURS + "board-" + key();
   }
@@ -61,12 +61,12 @@ public record FenceDevice(NodeName node, int level, Fence fence) {
     return "the " + kind + " of " + node + (level == 1 ? "" : " (fence device " + level + ")");
   }
 
-  /** Shell that lacks only its {@code --action}, with the password that the nodes keep. */
+  /** The agent's command without its {@code --action}, using the password stored on the nodes. */
   public String command() {
     return command(FencePasswordFiles.script(this));
   }
 
-  /** The same with the password that this command prints. */
+  /** The agent's command, using the password that the given command prints. */
   String command(String password) {
     List<String> argv = new ArrayList<>(agent());
     argv.addAll(List.of("--username=" + fence.user(), "--password-script=" + password));
@@ -97,7 +97,7 @@ public record FenceDevice(NodeName node, int level, Fence fence) {
               "--ip=" + fence.address(),
               "--ipport=" + port,
               "--plug=" + vm,
-              // wherever in its cluster the VM runs at present
+              // on whichever Proxmox node the VM currently runs
               "--pve-node-auto",
               tls(trust));
       case Fence.Protocol.OpenStack(
@@ -112,7 +112,7 @@ public record FenceDevice(NodeName node, int level, Fence fence) {
               "--project-domain-name=" + domain,
               "--user-domain-name=" + userDomain,
               "--plug=" + server,
-              // Nova gives a machine 60 s to shut down first (nova.conf, shutdown_timeout)
+              // Nova gives an instance 60 s to shut down first (nova.conf, shutdown_timeout)
               "--power-timeout=150");
     };
   }
@@ -135,7 +135,7 @@ public record FenceDevice(NodeName node, int level, Fence fence) {
     };
   }
 
-  /** Shell that fails, with a reason, unless the device says that its node is on. */
+  /** Shell that fails, with a reason, unless the device reports its node as powered on. */
   String question() {
     return """
     said=$(timeout 90 %2$s --action=status 2>&1) || {

@@ -21,17 +21,17 @@ final class FencePasswordFiles {
     return file(device) + ".sh";
   }
 
-  /** Prints it, to be carried. */
+  /** Prints the password, for transfer to another node. */
   static Command read(FenceDevice device) {
     return Command.exec("cat", file(device));
   }
 
-  /** Takes it from the standard input. */
+  /** Stores the password from standard input. */
   static Command write(FenceDevice device) {
     return Command.script(take(device));
   }
 
-  /** The same as shell. */
+  /** {@link #write} as shell. */
   static String take(FenceDevice device) {
     return """
         umask 077

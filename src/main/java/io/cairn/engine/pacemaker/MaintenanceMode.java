@@ -40,7 +40,7 @@ public final class MaintenanceMode {
     return cluster.upFrom(resource).contains(layer) || cluster.upFrom(layer).contains(resource);
   }
 
-  /** Steps after which they are in maintenance mode, until Cairn lets go of the nodes. */
+  /** The steps that put the resources into maintenance mode, until Cairn releases the nodes. */
   public static List<Step> begin(List<Layer.Drbd> resources, Context context) {
     List<String> argv = new ArrayList<>(List.of("sh", Scripts.HOLD, "hold"));
     resources.forEach(resource -> argv.add(Cib.id(resource)));
@@ -61,7 +61,7 @@ public final class MaintenanceMode {
         .toList();
   }
 
-  /** Steps that end it before the command does. */
+  /** The steps that end maintenance mode before the command ends. */
   public static List<Step> end(Context context) {
     List<NodeName> running = PacemakerOperations.running(context);
     return running.stream()

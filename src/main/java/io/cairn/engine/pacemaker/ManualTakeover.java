@@ -33,7 +33,9 @@ public record ManualTakeover(Context context, NodeName survivor) {
     return isMember() && context.cluster().failover(resource) == Failover.AUTOMATIC;
   }
 
-  /** Whether a probe of Pacemaker there has not answered: it could undo the takeover. */
+  /**
+   * Whether a Pacemaker probe of the survivor did not answer: Pacemaker could undo the takeover.
+   */
   public boolean isUnknown() {
     return members().contains(survivor)
         && context.facts(survivor).stream()
@@ -54,7 +56,7 @@ public record ManualTakeover(Context context, NodeName survivor) {
         .toList();
   }
 
-  /** Whether the survivor is banned: its peer has written without it. */
+  /** Whether the survivor is banned, because its peer has newer writes. */
   public boolean isBanned(Layer.Drbd resource) {
     return manages(resource)
         && PacemakerOperations.seen(survivor, context).orElseThrow().isBehind(survivor, resource);
@@ -63,7 +65,7 @@ public record ManualTakeover(Context context, NodeName survivor) {
   /**
    * Marks these nodes as fenced, restores quorum, and vouches for the survivor's replicas.
    *
-   * @param mayLoseData whether the operator has accepted that of a resource
+   * @param mayLoseData whether the operator has accepted data loss for a resource
    */
   public List<Step> steps(
       List<NodeName> dead, List<Layer.Drbd> resources, Predicate<Layer.Drbd> mayLoseData) {
@@ -92,7 +94,10 @@ public record ManualTakeover(Context context, NodeName survivor) {
             .build());
   }
 
-  /** The survey has not seen a ban where Pacemaker was down. The word: see judge_replica. */
+  /**
+   * Checks the ban itself, since the survey cannot see it while Pacemaker is down. For the value
+   * {@code operator}, see judge_replica.
+   */
   private Command vouch(Layer.Drbd resource, boolean mayLoseData) {
     String ban =
         "crm_attribute --node %s --name %s --lifetime forever"

@@ -33,12 +33,12 @@ record Members(Cluster cluster) {
         .toList();
   }
 
-  /** The resources that are stacked on those of a pair. */
+  /** The resources that are stacked on the managed ones. */
   List<Layer.Drbd> stackedResources() {
     return resources().stream().flatMap(lower -> cluster.thirdCopyOf(lower).stream()).toList();
   }
 
-  /** In the order of the file; the first has the number 1. */
+  /** The members in the order of the file; the first has node ID 1. */
   List<NodeName> nodes() {
     SequencedSet<NodeName> having = new LinkedHashSet<>();
     resources().forEach(resource -> having.addAll(cluster.nodesOf(resource)));
@@ -46,8 +46,8 @@ record Members(Cluster cluster) {
   }
 
   /**
-   * Its address on each Corosync link: the replication address, and its management address if that
-   * is in another declared network.
+   * The node's address on each Corosync link: the replication address, and its management address
+   * if that is in another declared network.
    */
   List<IpAddress> addresses(NodeName name) {
     Node node = cluster.node(name);

@@ -59,7 +59,7 @@ record OperationTimeouts(Map<String, Integer> seconds) {
     return time.group(2).equals("ms") ? number / 1000 : Math.min(number, 1_000_000);
   }
 
-  /** For {@code start} or {@code stop} of the resource with that id. */
+  /** The timeout of {@code start} or {@code stop} for the resource with that ID. */
   String limit(String resource, String operation) {
     int usual = USUAL_SECONDS.getOrDefault(operation, 0);
     return Math.max(usual, seconds.getOrDefault(resource + "-" + operation, 0)) + "s";

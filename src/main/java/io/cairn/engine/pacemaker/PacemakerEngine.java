@@ -57,8 +57,8 @@ public final class PacemakerEngine implements NodeLifecycle {
   }
 
   /**
-   * Corosync has a port for each link (seen with 3.1.7), and the locks of a file system on both
-   * nodes one of their own (dlm.conf(5)).
+   * Corosync uses one port per link (seen with 3.1.7); the DLM of a shared file system uses another
+   * (dlm.conf(5)).
    */
   @Override
   public List<FirewallPorts> ports(NodeName node, Context context) {

@@ -28,7 +28,7 @@ record PacemakerFacts(
   private static final String STATUS = "pacemaker:status";
   private static final List<String> UNITS = List.of("corosync.service", "pacemaker.service");
 
-  /** Begins the word that says which watchdog a node has. */
+  /** The prefix of the line that names the node's watchdog. */
   private static final String WATCHDOG = "watchdog ";
 
   static List<Probe> probes() {
@@ -89,7 +89,7 @@ record PacemakerFacts(
     return words.contains(unit + " follows");
   }
 
-  /** Not an SBD that the administrator has set up. */
+  /** Whether Cairn, rather than the administrator, has set up SBD. */
   boolean hasSbdOfCairn() {
     return words.contains("sbd of cairn");
   }
@@ -107,7 +107,7 @@ record PacemakerFacts(
     return after("ca ").findFirst();
   }
 
-  /** Its own addresses on the Corosync links by which it does not hear the node with that ID. */
+  /** The node's own addresses on the Corosync links that are down to the node with that ID. */
   List<String> linksDownTo(int nodeId) {
     return after("link-down " + nodeId + " ").toList();
   }
@@ -146,14 +146,12 @@ record PacemakerFacts(
     return all("node").stream().filter(seen -> node.text().equals(seen.attributes().get("name")));
   }
 
-  /** Whether the CIB has an element of Cairn's with that id. */
+  /** Whether the CIB has one of Cairn's elements with that ID. */
   boolean has(String id) {
     return configuration.filter(all -> all.ours().containsKey(id)).isPresent();
   }
 
-  /**
-   * Whether it sees that node as an online member; one that is still joining can do nothing yet.
-   */
+  /** Whether this node sees that node as an online member; a pending node does not count. */
   boolean sees(NodeName node) {
     return named(node)
         .map(CibElement::attributes)
@@ -165,7 +163,7 @@ record PacemakerFacts(
     return named(node).anyMatch(seen -> "true".equals(seen.attributes().get("standby")));
   }
 
-  /** Whether it considers that node's replica outdated. */
+  /** Whether the CIB marks that node's replica as outdated. */
   boolean isBehind(NodeName node, Layer.Drbd resource) {
     return configuration.stream()
         .flatMap(all -> all.all("node").stream())
@@ -187,12 +185,12 @@ record PacemakerFacts(
         .findFirst();
   }
 
-  /** The failures that were not recovered, in Pacemaker's words. */
+  /** The unrecovered failures, as Pacemaker reports them. */
   List<CibElement> failures() {
     return all("failure");
   }
 
-  /** Whether the resource has failed there too often to be tried there again. */
+  /** Whether the resource has reached its migration-threshold on the node of the failure. */
   boolean isGivenUp(CibElement failure) {
     Map<String, String> what = failure.attributes();
     String resource = what.getOrDefault("op_key", "").replaceFirst("_[a-z]+_\\d+$", "");
@@ -236,14 +234,14 @@ record PacemakerFacts(
                         && "false".equals(resource.get("managed")));
   }
 
-  /** Whether a command of Cairn has asked for that mode, which then ends with the command. */
+  /** Whether a Cairn command has requested maintenance mode, which then ends with the command. */
   boolean hasLease() {
     return configuration.stream()
         .flatMap(all -> all.all("meta_attributes").stream())
         .anyMatch(set -> set.attributes().getOrDefault("id", "").startsWith("hold-"));
   }
 
-  /** Whether its configuration is known, and lacks watchdog fencing. */
+  /** Whether the CIB is known, and lacks watchdog fencing. */
   boolean ignoresWatchdogs() {
     return configuration.stream()
         .anyMatch(

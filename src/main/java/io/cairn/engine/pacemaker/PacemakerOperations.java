@@ -20,7 +20,7 @@ public final class PacemakerOperations {
     return Members.of(cluster).map(Members::nodes).orElse(List.of());
   }
 
-  /** Those of them that answer, and on which Pacemaker is in charge and runs. */
+  /** The reachable members on which Pacemaker is running and in charge. */
   static List<NodeName> running(Context context) {
     return members(context.cluster()).stream()
         .filter(
@@ -32,7 +32,7 @@ public final class PacemakerOperations {
     return context.facts(node).map(PacemakerFacts::of);
   }
 
-  /** The fence devices whose password no node knows: from one that does, a plan carries it. */
+  /** The fence devices whose password no node has; otherwise a plan copies it between nodes. */
   public static List<FenceDevice> withoutPassword(Context context) {
     List<PacemakerFacts> nodes =
         members(context.cluster()).stream().flatMap(node -> seen(node, context).stream()).toList();
@@ -41,12 +41,12 @@ public final class PacemakerOperations {
         .toList();
   }
 
-  /** Shell by which a node takes the password of the device from its standard input. */
+  /** Shell that stores the device's password from standard input on a node. */
   public static String takePassword(FenceDevice device) {
     return FencePasswordFiles.take(device);
   }
 
-  /** Shell that fails where the device does not take the password on its standard input. */
+  /** Shell that fails if the device rejects the password given on standard input. */
   public static String tryPassword(FenceDevice device) {
     String file = "/run/cairn-board-password";
     return """
@@ -57,7 +57,7 @@ public final class PacemakerOperations {
         .formatted(file, device.command("cat " + file));
   }
 
-  /** Shell after which Pacemaker monitors the device again, if it had given it up. */
+  /** Shell that cleans up the device's failures, so that Pacemaker monitors it again. */
   public static String askAgain(FenceDevice device) {
     return "! crm_resource --list-raw | grep -qxF %1$s || crm_resource --cleanup --resource %1$s"
         .formatted(device.id());
@@ -93,12 +93,12 @@ public final class PacemakerOperations {
         .findFirst();
   }
 
-  /** Whether that state lacks nothing but that its node is in standby. */
+  /** Whether the node's only problem is that it is in standby. */
   public static boolean isOnlyStandby(NodeState state) {
     return PacemakerRules.isOnlyStandby(state.findings());
   }
 
-  /** Whether the node belongs to a cluster whose Pacemaker is in charge, and runs nowhere. */
+  /** Whether Pacemaker is in charge of the node, but is not running on any member. */
   public static boolean isDown(NodeName node, Context context) {
     return running(context).isEmpty()
         && seen(node, context).filter(PacemakerFacts::decides).isPresent();

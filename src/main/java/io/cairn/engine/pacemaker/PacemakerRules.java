@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** The rules for problems that prevent automatic failover. */
 record PacemakerRules(Context context, Members members) {
 
-  /** The detail of a node with no other trouble. */
+  /** The findings for all members. */
   List<Finding> all() {
     return members.nodes().stream().flatMap(node -> on(node).stream()).toList();
   }
@@ -106,7 +106,7 @@ record PacemakerRules(Context context, Members members) {
             "When the maintenance is done:\n  cairn maintain " + node + " --done");
   }
 
-  /** What one node sees of another, or of itself. */
+  /** The findings from one node's view of another node, or of itself. */
   private List<Finding> about(NodeName other, NodeName node, PacemakerFacts seen) {
     List<Finding> findings = new ArrayList<>();
     if (seen(other).filter(PacemakerFacts::isUp).isPresent() && !seen.sees(other)) {
@@ -126,7 +126,7 @@ record PacemakerRules(Context context, Members members) {
     if (seen.sees(other) && !(seen.isHeld() && seen.hasLease())) {
       members.resources().stream()
           .filter(resource -> members.cluster().nodesOf(resource).contains(other))
-          // without its peer a replica is a matter of OutageRules
+          // OutageRules covers a replica whose peer is offline
           .filter(resource -> members.cluster().nodesOf(resource).stream().allMatch(seen::sees))
           .forEach(resource -> findings.addAll(replica(other, resource, seen)));
     }
@@ -242,7 +242,7 @@ record PacemakerRules(Context context, Members members) {
   private Optional<Finding> fenceDevice(
       FenceDevice device, Optional<CibElement> resource, NodeName node) {
     NodeName of = device.node();
-    // one that is just being asked counts as active (crm_mon 2.1.5)
+    // a device that is still starting counts as active (crm_mon 2.1.5)
     String role = resource.map(seen -> seen.attributes().getOrDefault("role", "")).orElse("");
     boolean isAsked = role.equals("Starting");
     if (role.equals("Started")
@@ -275,7 +275,9 @@ record PacemakerRules(Context context, Members members) {
     return trouble(findings).filter(finding -> finding.is(Code.HA_STANDBY)).isPresent();
   }
 
-  /** The first finding that makes the node less than healthy. With softdog it is as declared. */
+  /**
+   * The first finding that degrades the node's health. softdog does not, since it is as declared.
+   */
   private static Optional<Finding> trouble(List<Finding> findings) {
     return findings.stream()
         .filter(finding -> finding.severity() != Finding.Severity.NOTE)

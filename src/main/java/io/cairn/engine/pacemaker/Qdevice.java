@@ -48,7 +48,9 @@ record Qdevice(Context context, Members members, NodeName witness) {
     return new Condition("corosync-qnetd up on " + witness);
   }
 
-  /** Nothing while the witness does not answer. */
+  /**
+   * The steps for the witness and the nodes' certificates; none while the witness is unreachable.
+   */
   List<Step> steps() {
     List<Step> steps = new ArrayList<>();
     if (context.facts(witness).isPresent()
@@ -87,7 +89,7 @@ record Qdevice(Context context, Members members, NodeName witness) {
             "Run corosync-qnetd as the witness",
             "corosync-qnetd does not run, or does not start at boot")
         .runs(
-            // Debian's package makes the CA when it is installed
+            // Debian's package creates the CA during installation
             Command.script("[ -s %s ] || corosync-qnetd-certutil -i".formatted(CA)),
             Command.exec("systemctl", "enable", "--quiet", "--now", "--", SERVER))
         .needs(Condition.node("packages", witness), Condition.node("network", witness))

@@ -70,7 +70,10 @@ record RollingRestart(Context context, Members members) {
     return steps;
   }
 
-  /** Also where there is no witness yet: with two_node, one node has quorum alone. */
+  /**
+   * Whether the nodes have the witness's vote. Also true if there is no witness yet: with two_node,
+   * one node keeps quorum alone.
+   */
   private boolean hasVote() {
     return all().stream()
         .filter(Daemons::usesWitness)
@@ -99,7 +102,7 @@ record RollingRestart(Context context, Members members) {
                 Command.script(FencePeer.DISTRUST_WATCHDOGS),
                 Command.exec("systemctl", "stop", "--", "pacemaker.service"))
             .provides(stopped(node));
-    // as late as can be: nothing takes over meanwhile
+    // as late as possible, since there is no failover meanwhile
     members
         .nodes()
         .forEach(each -> step.needs(Qdevice.certified(each), Condition.node("packages", each)));

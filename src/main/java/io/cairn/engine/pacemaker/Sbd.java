@@ -66,7 +66,7 @@ record Sbd(Timing timing) {
             TimeoutStartSec=%2$d
             """
                 .formatted(timing.rejoinDelay(), timing.rejoinDelay() + 90)),
-        // its start is over only when Corosync answers
+        // Corosync's start completes only when it answers
         ManagedFile.whole(
             PATIENCE, "[Service]\nTimeoutStartSec=%d\n".formatted(timing.rejoinDelay() + 90)));
   }

@@ -25,7 +25,7 @@ final class Scripts {
 
   private Scripts() {}
 
-  /** Each after those that it reads: Pacemaker may run one at any moment. */
+  /** All scripts, each after those that it sources: Pacemaker may run one at any moment. */
   static List<ManagedFile> all(Members members, Engines engines) {
     List<ManagedFile> all = new ArrayList<>();
     all.add(script(SETTINGS, new AgentSettings(members, engines).text()));
@@ -60,7 +60,7 @@ final class Scripts {
         .replace("  # DEAD PARTS\n", MemberUnits.dead("\"$1\"").indent(2));
   }
 
-  /** Without its first line, which is there for ShellCheck. */
+  /** The resource without its first line, which is only for ShellCheck. */
   static String text(String resource) {
     return Shell.resource(Scripts.class, resource).replaceFirst("#!/bin/sh\n", "");
   }

@@ -15,7 +15,7 @@ import java.util.List;
  * @param nodes how many run Corosync
  */
 record Timing(int nodeTimeout, int nodes) {
-  /** A link to another site drops out for seconds now and then: there as long as DRBD waits. */
+  /** A WAN link drops out for seconds at times, so its default is as long as DRBD's timeout. */
   static Timing of(Members members) {
     boolean isWan = members.resources().stream().anyMatch(each -> isWan(each, members));
     Duration timeout =
@@ -29,7 +29,7 @@ record Timing(int nodeTimeout, int nodes) {
         == DrbdOptions.Link.WAN;
   }
 
-  /** As corosync.conf says it. */
+  /** The token timeout, as written in corosync.conf. */
   int tokenMillis() {
     return nodeTimeout * 1000;
   }
@@ -40,9 +40,9 @@ record Timing(int nodeTimeout, int nodes) {
   }
 
   /**
-   * One of two has nobody to agree with: a fifth of the token is safe there, otherwise it takes
-   * more than the token (corosync.conf(5), consensus; Red Hat Enterprise Linux 5, Cluster
-   * Administration, E.3).
+   * With two nodes the survivor has no peer to agree with, so a fifth of the token timeout is safe;
+   * otherwise consensus must exceed it (corosync.conf(5), consensus; Red Hat Enterprise Linux 5,
+   * Cluster Administration, E.3).
    */
   int consensusMillis() {
     return nodes == 2 ? tokenMillis() / 5 : effectiveTokenMillis() * 12 / 10;
@@ -68,18 +68,19 @@ record Timing(int nodeTimeout, int nodes) {
 
   /**
    * Seconds. The margin covers the 4 s in which SBD notices that its watcher is silent
-   * (src/sbd-inquisitor.c), and that two nodes may miss the token a fifth of its time apart.
+   * (src/sbd-inquisitor.c), and that two nodes may detect the token loss a fifth of its timeout
+   * apart.
    */
   int watchdog() {
     return Math.max(syncTimeout(), settled()) + Math.max(5, nodeTimeout / 5);
   }
 
-  /** Seconds after which a lost node is taken to have reset itself. */
+  /** Seconds after which a lost node is assumed to have reset itself. */
   int stonithWatchdog() {
     return 2 * watchdog();
   }
 
-  /** Seconds after its reset before which a node must not join: it is still being fenced. */
+  /** Seconds that a node must wait after its reset before it joins, while fencing completes. */
   int rejoinDelay() {
     return settled() + syncTimeout() + stonithWatchdog();
   }
