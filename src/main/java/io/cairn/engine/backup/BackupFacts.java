@@ -82,7 +82,7 @@ record BackupFacts(
         : Optional.empty();
   }
 
-  /** Whether it has the credentials of that name: {@code bucket} or {@code login}. */
+  /** Whether the node has the credentials of that name: {@code bucket} or {@code login}. */
   boolean has(String credentials) {
     return words.containsKey(credentials);
   }
@@ -152,7 +152,7 @@ record BackupFacts(
     return instant(words.getOrDefault(word, "")).filter(at -> !isAhead(at));
   }
 
-  /** By more than an hour, as in the script. */
+  /** Whether the time is more than an hour in the future, the same limit as in the script. */
   private boolean isAhead(Instant at) {
     return now.filter(clock -> at.isAfter(clock.plus(Duration.ofHours(1)))).isPresent();
   }

@@ -49,7 +49,7 @@ record BackupItem(Layer layer) {
     return cluster.downFrom(layer).stream().map(Layer::name).anyMatch(backup.without()::contains);
   }
 
-  /** A file may put the repository into a shared file system (FILE-104). */
+  /** A cluster file may put the repository on a shared file system (FILE-104). */
   private boolean holds(String path) {
     return mount().filter(mount -> (path + "/").startsWith(mount + "/")).isPresent();
   }
@@ -77,7 +77,7 @@ record BackupItem(Layer layer) {
     };
   }
 
-  /** Whether it is a file system that several nodes have mounted, with the same files. */
+  /** Whether the layer is a shared file system, mounted on several nodes at once. */
   boolean isShared(Cluster cluster) {
     return hasFiles() && cluster.isShared(layer);
   }

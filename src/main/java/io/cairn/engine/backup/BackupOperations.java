@@ -35,7 +35,9 @@ import java.util.stream.Stream;
 /** The backup and restore operations that a user requests, as opposed to those of the timers. */
 public final class BackupOperations {
 
-  /** Begins the exclude pattern by which a backup names its run; see {@code repository.sh}. */
+  /**
+   * The prefix of the exclude pattern that identifies a backup's run; see {@code repository.sh}.
+   */
   private static final String RUN = "/cairn-backup-";
 
   private BackupOperations() {}
@@ -61,7 +63,7 @@ public final class BackupOperations {
   /** Shell that prints the node's public SSH key for the backup server. */
   public static final String KEY = "cat " + BackupPlanner.HOME + "/key.pub";
 
-  /** As a URL has them before its host; both empty for a server without authentication. */
+  /** The user and password as in a URL; both empty for a server without authentication. */
   public static String restLogin(String user, String password) {
     return Stream.of(user, password)
         .map(text -> URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20"))
@@ -85,7 +87,7 @@ public final class BackupOperations {
     return context.facts(node).filter(BackupScript.file()::isIn).isPresent();
   }
 
-  /** The nodes on which it is backed up and restored: one, unless each has data of its own. */
+  /** The nodes that back up and restore the layer: one, unless each has its own data. */
   public static List<NodeName> activeOn(Layer layer, Context context) {
     return new BackupItem(layer).workers(context);
   }
@@ -95,7 +97,7 @@ public final class BackupOperations {
     return new BackupItem(layer).users(context);
   }
 
-  /** Whether its backup is one of files, below a mount point. */
+  /** Whether the layer is backed up as files below a mount point. */
   public static boolean hasFiles(Layer layer) {
     return new BackupItem(layer).hasFiles();
   }

@@ -31,7 +31,7 @@ record BackupPlanner(Context context, Backup backup) {
   /** A copy of the cluster file, for disaster recovery. */
   static final String CLUSTER_FILE = HOME + "/cluster.yaml";
 
-  /** The SFTP server's keys that the file names. */
+  /** The SFTP server's host keys, as declared in the cluster file. */
   static final String PINNED_HOSTS = HOME + "/pinned_hosts";
 
   private static final SecretFile PASSWORD = new SecretFile(HOME + "/password");
@@ -71,7 +71,10 @@ record BackupPlanner(Context context, Backup backup) {
             + new BackupOverrides(context, backup).of(node));
   }
 
-  /** For any host name: the file is used for that one server (sshd(8), "SSH_KNOWN_HOSTS"). */
+  /**
+   * The keys match any host name, since the file is used for only one server (sshd(8),
+   * "SSH_KNOWN_HOSTS").
+   */
   private ManagedFile pinnedHosts() {
     return ManagedFile.whole(
         PINNED_HOSTS,

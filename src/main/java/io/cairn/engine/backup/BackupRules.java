@@ -24,13 +24,13 @@ import java.util.stream.Stream;
 
 /** The checks of backups, and their line in {@code cairn status}. */
 record BackupRules(Context context, Backup backup) {
-  /** The time that a backup has to end, before it counts as missed. */
+  /** The time that a backup may take before it counts as missed. */
   private static final Duration GRACE = Duration.ofHours(2);
 
-  /** One weekly restore test that was missed is no reason to worry. */
+  /** Tolerates one missed weekly restore test. */
   private static final Duration UNTRIED = Duration.ofDays(15);
 
-  /** A lock of another backup ends within hours, and the timer tries again each half hour. */
+  /** Another backup's lock is released within hours, and the timer retries every half hour. */
   private static final Duration UNPRUNED = Duration.ofDays(3);
 
   /**
@@ -138,7 +138,7 @@ record BackupRules(Context context, Backup backup) {
         .map(BackupFacts::of);
   }
 
-  /** Where there never is a snapshot, BACKUP-03 says so. */
+  /** Reports a backup of live data. Layers that never have a snapshot get BACKUP-03 instead. */
   private Optional<Finding> readLive(BackupItem item, NodeName node) {
     return withSameData(item, node)
         .flatMap(seen -> seen.source(item.name()).stream())
@@ -182,7 +182,7 @@ record BackupRules(Context context, Backup backup) {
     return last.or(seen::since).filter(at -> isOverdue(at, seen)).map(_ -> old(item, node, last));
   }
 
-  /** Whether two backups were missed since, or one for a day: a single one is made up for. */
+  /** Whether two backups were missed since then, or one for a day; a single miss is caught up. */
   private boolean isOverdue(Instant last, BackupFacts seen) {
     Instant first = backup.schedule().after(last, seen.zone());
     return seen.isOlder(backup.schedule().after(first, seen.zone()), GRACE)
@@ -224,7 +224,7 @@ record BackupRules(Context context, Backup backup) {
    */
   static List<Finding> declared(Cluster cluster, Backup backup) {
     return BackupItem.among(cluster.bottomUp(), cluster, backup).stream()
-        // no other layout would help a shared one: FILE-107 notes it
+        // no other layout would help a shared file system: FILE-107 reports it
         .filter(item -> !item.isShared(cluster) && !hasSnapshots(item.layer(), cluster))
         .map(item -> changing(item.layer()))
         .toList();

@@ -19,12 +19,12 @@ final class BackupScript {
 
   private BackupScript() {}
 
-  /** Checked by the shell before it is put in place. */
+  /** The script file, syntax-checked before it is installed. */
   static ManagedFile file() {
     return ManagedFile.whole(PATH, TEXT).checkedBy("sh", "-n", ManagedFile.CANDIDATE);
   }
 
-  /** Without its first two lines, which are there for ShellCheck. */
+  /** The resource without its first two lines, which are only for ShellCheck. */
   static String part(String resource) {
     return Shell.resource(BackupScript.class, resource)
         .replaceFirst("#!/bin/sh\n# shellcheck .*\n", "");

@@ -14,7 +14,7 @@ import io.cairn.graph.NodeName;
  * remove it, but after a failover none runs there.
  */
 record OrphanedSnapshot(LayerName group, LayerName layer) {
-  /** Prints {@code left:LAYER GROUP}. A backup that is being made holds the lock. */
+  /** Prints {@code left:LAYER GROUP}. A running backup holds the lock. */
   static final String FIND =
       """
       for copy in /dev/*/cairn-backup-*; do

@@ -31,10 +31,10 @@ sealed interface BrickChange {
   record Unclear() implements BrickChange {}
 
   /**
-   * Compares sets, for GlusterFS appends new ones wherever the file names them.
+   * Compares replica sets, because GlusterFS appends new ones whatever their position in the file.
    *
    * @param there the volume's bricks, set by set
-   * @param replicaCount how many of these hold the same files
+   * @param replicaCount the number of bricks in each of these sets
    */
   static BrickChange between(
       List<String> there, int replicaCount, List<String> wanted, int replica) {
@@ -77,7 +77,7 @@ sealed interface BrickChange {
   private static BrickChange replace(List<String> old, List<String> now, List<String> there) {
     List<String> gone = old.stream().filter(brick -> !now.contains(brick)).toList();
     List<String> more = now.stream().filter(brick -> !old.contains(brick)).toList();
-    // the others of the set have what the new one gets
+    // the new brick is healed from the rest of the set
     return gone.size() == 1 && old.size() > 1 && !there.contains(more.getFirst())
         ? new Replace(gone.getFirst(), more.getFirst())
         : new Unclear();
@@ -91,7 +91,7 @@ sealed interface BrickChange {
     return sets.stream().flatMap(List::stream).toList();
   }
 
-  /** Those that the others do not have, whatever the order inside. */
+  /** The sets that are not among the others, ignoring the order within a set. */
   private static List<List<String>> without(List<List<String>> sets, List<List<String>> others) {
     Set<Set<String>> known = new HashSet<>();
     others.forEach(set -> known.add(Set.copyOf(set)));

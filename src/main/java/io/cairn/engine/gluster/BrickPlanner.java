@@ -75,7 +75,7 @@ record BrickPlanner(Layer.GlusterVolume layer, Context context, NodeName told, V
         .build();
   }
 
-  /** A node that is to go may hold files that no other one has. */
+  /** Migrates files first: a brick that is to be removed may hold files that no other brick has. */
   private Step remove(List<String> gone) {
     String those = "remove-brick %s %s".formatted(layer.volume(), String.join(" ", gone));
     return step(
@@ -129,7 +129,7 @@ record BrickPlanner(Layer.GlusterVolume layer, Context context, NodeName told, V
   }
 
   /**
-   * GlusterFS is content with any one brick that it can lock, also an arbiter
+   * GlusterFS accepts any one brick that it can lock as the heal source, even an arbiter
    * (xlators/cluster/afr/src/afr-common.c, {@code _afr_handle_empty_brick_type}).
    */
   private Guard hasConnectedReplica(String brick) {
@@ -141,7 +141,7 @@ record BrickPlanner(Layer.GlusterVolume layer, Context context, NodeName told, V
             .formatted(layer.volume(), Shell.quote(String.join("\n", seen.replicasOf(brick)))));
   }
 
-  /** It stays in the pool where it has bricks of other volumes. */
+  /** Detaches the bricks' nodes. A node stays in the pool if it has bricks of other volumes. */
   private static String leave(List<String> bricks) {
     List<String> lines = new ArrayList<>();
     for (String brick : bricks) {

@@ -35,7 +35,7 @@ record Bricks(Layer.GlusterVolume volume, Cluster cluster) {
     return ground().mount() + "/" + volume.volume();
   }
 
-  /** As Gluster names it. */
+  /** The node's brick in GlusterFS notation. */
   String of(NodeName node) {
     return node + ":" + directory();
   }
@@ -51,7 +51,7 @@ record Bricks(Layer.GlusterVolume volume, Cluster cluster) {
         seen.bricks(), seen.replicaCount().orElse(volume.replica()), all(), volume.replica());
   }
 
-  /** The nodes of the cluster that have one at present: what they hold may have to move away. */
+  /** The nodes of the cluster that currently have a brick, whose files may have to migrate. */
   List<NodeName> holding(Context context) {
     return context.cluster().nodesOf(volume).stream()
         .flatMap(node -> context.facts(node).stream())
@@ -65,7 +65,7 @@ record Bricks(Layer.GlusterVolume volume, Cluster cluster) {
         .orElse(List.of());
   }
 
-  /** Whether another node has the files that belong to that one's brick: an arbiter has none. */
+  /** Whether another node has the data of that node's brick; an arbiter does not count. */
   boolean areElsewhere(NodeName node, Context context) {
     int size = volume.replica();
     int from = nodes().indexOf(node) / size * size;
@@ -80,7 +80,9 @@ record Bricks(Layer.GlusterVolume volume, Cluster cluster) {
                     .isPresent());
   }
 
-  /** By the volume's own list, where the node has one: the file's order may have changed. */
+  /**
+   * Uses the volume's own brick list if the node has one, since the file's order may have changed.
+   */
   private boolean isArbiter(NodeName node, VolumeFacts seen) {
     return seen.isMade()
         ? seen.arbiters().contains(of(node))
@@ -98,7 +100,7 @@ record Bricks(Layer.GlusterVolume volume, Cluster cluster) {
         "[ -z \"$(ls -A -- %s 2> /dev/null)\" ]".formatted(Shell.quote(directory())));
   }
 
-  /** The nodes that have a part in it. */
+  /** The volume's brick nodes and clients. */
   SequencedSet<NodeName> talking() {
     SequencedSet<NodeName> nodes = new LinkedHashSet<>(nodes());
     nodes.addAll(volume.clients());
@@ -106,9 +108,9 @@ record Bricks(Layer.GlusterVolume volume, Cluster cluster) {
   }
 
   /**
-   * Who may mount it, by any address that it may come from. Nodes with bricks look into it as well,
-   * to heal (gluster(8), {@code auth.allow}). A brick resolves a listed host name when a client
-   * connects (xlators/protocol/auth/addr/src/addr.c).
+   * The hosts that may mount the volume, with all their possible source addresses. Brick nodes are
+   * included, because they access it for self-heal (gluster(8), {@code auth.allow}). A brick
+   * resolves a listed host name when a client connects (xlators/protocol/auth/addr/src/addr.c).
    */
   String allowed() {
     List<String> addresses =

@@ -77,7 +77,7 @@ record ClientMount(Layer.GlusterMount layer, Context context) {
     return volume(layer, context.cluster());
   }
 
-  /** What is mounted there. */
+  /** The volume that the layer mounts. */
   static Layer.GlusterVolume volume(Layer layer, Cluster cluster) {
     return cluster.lowerLayers(layer).stream()
         .filter(Layer.GlusterVolume.class::isInstance)
@@ -90,7 +90,7 @@ record ClientMount(Layer.GlusterMount layer, Context context) {
     return context.cluster().nodesOf(layer);
   }
 
-  // systemd tries a mount unit once, and a volume may take longer to come than who mounts it
+  // systemd tries a mount unit only once, and the volume may come up later than its client
   private ManagedFile file() {
     List<NodeName> servers = context.cluster().nodesOf(volume());
     String others = servers.stream().skip(1).map(NodeName::text).collect(Collectors.joining(":"));
@@ -155,7 +155,7 @@ record ClientMount(Layer.GlusterMount layer, Context context) {
                           .formatted(Shell.quote(layer.mount()))))
               .runs(
                   Command.exec("mkdir", "--parents", "--", layer.mount()),
-                  // nothing can be written there while it is not mounted (chattr(1))
+                  // prevents writes to the mount point while the volume is not mounted (chattr(1))
                   Command.script(
                       "mountpoint --quiet -- %1$s || chattr +i -- %1$s"
                           .formatted(Shell.quote(layer.mount()))),

@@ -96,7 +96,7 @@ public final class GlusterEngine implements LayerEngine {
     };
   }
 
-  /** The ports that it takes by itself (glusterd.vol, {@code base-port} and {@code max-port}). */
+  /** Includes the range of brick ports (glusterd.vol, {@code base-port} and {@code max-port}). */
   @Override
   public List<FirewallPorts> ports(NodeName node, Context context) {
     Cluster cluster = context.cluster();

@@ -25,7 +25,7 @@ import java.util.TreeSet;
  * with Corosync (GlusterFS's Administrator Guide, "Setting up GlusterFS with SSL/TLS").
  */
 record TlsKey(Context context) {
-  /** The common name of its certificate. */
+  /** The common name of the certificate. */
   static final String HOLDER = "cairn";
 
   private static final String KEY = "/etc/ssl/glusterfs.key";
@@ -36,7 +36,7 @@ record TlsKey(Context context) {
   private static final String PROBE = "gluster:key";
   private static final String OURS = "# Made by Cairn, for all nodes of the cluster";
 
-  // each reader takes what it needs out of one file: key, certificate, whom to trust
+  // one file serves as key, certificate and CA; each reader picks the part it needs
   private static final String PUT =
       """
       sync %1$s.new
@@ -44,7 +44,7 @@ record TlsKey(Context context) {
       for what in key pem ca; do ln -sfn %1$s %2$s.$what; done"""
           .formatted(KEY, READ);
 
-  /** Those with bricks of such volumes, and their clients. */
+  /** The brick nodes and clients of encrypted volumes. */
   static SequencedSet<NodeName> nodes(Cluster cluster) {
     SequencedSet<NodeName> nodes = new TreeSet<>();
     for (Layer layer : cluster.bottomUp()) {
@@ -90,7 +90,8 @@ record TlsKey(Context context) {
           Step.node("gluster", "key", first)
               .says("Generate the TLS key for GlusterFS", "there is none")
               .runs(make())
-              // a certificate counts from now on, by the clock of whoever reads it
+              // a certificate is valid only from its creation time, by the clock of the node that
+              // checks it
               .needs(Condition.node("packages", first), Condition.node("time", first))
               .provides(at(first))
               .build());
@@ -137,7 +138,9 @@ record TlsKey(Context context) {
             .formatted(KEY, PUT));
   }
 
-  /** Somebody's own keys differ from node to node, and are not ours to replace. */
+  /**
+   * Reports keys that Cairn did not create: they differ between nodes, and must not be replaced.
+   */
   List<Finding> findings() {
     return nodes(context.cluster()).stream()
         .filter(node -> seen(node).isPresent() && sum(node).isEmpty())

@@ -54,7 +54,7 @@ record VolumeFacts(List<String> lines) {
             .orElse(List.of()));
   }
 
-  /** What stands after that word, in each line that begins with it. */
+  /** The values of all lines that begin with that keyword. */
   List<String> all(String word) {
     return lines.stream()
         .filter(line -> line.startsWith(word + " "))
@@ -74,12 +74,12 @@ record VolumeFacts(List<String> lines) {
     return first("enabled").filter("enabled"::equals).isPresent();
   }
 
-  /** Whether GlusterFS has begun to keep something there. */
+  /** Whether GlusterFS has initialized the brick directory. */
   boolean isFilled() {
     return lines.contains("filled");
   }
 
-  /** How many bricks hold the same files, as in {@code 2 x 3 = 6} and {@code 1 x (2 + 1) = 3}. */
+  /** The number of bricks per replica set, as in {@code 2 x 3 = 6} and {@code 1 x (2 + 1) = 3}. */
   Optional<Integer> replicaCount() {
     return first("layout")
         .map(
@@ -94,12 +94,12 @@ record VolumeFacts(List<String> lines) {
             });
   }
 
-  /** Whether the node is in one pool with that peer, and connected to it. */
+  /** Whether the other node is a connected peer in this node's pool. */
   boolean hears(NodeName other) {
     return all("peer").contains(other + " Connected");
   }
 
-  /** Whether the node is in one pool with that one. */
+  /** Whether the other node is a peer in this node's pool. */
   boolean knows(NodeName other) {
     return all("peer").stream().anyMatch(peer -> peer.startsWith(other + " "));
   }
@@ -113,7 +113,7 @@ record VolumeFacts(List<String> lines) {
   }
 
   List<String> bricks() {
-    // an arbiter is marked
+    // an arbiter has a suffix
     return all("brick").stream().map(brick -> brick.replaceFirst(" .*", "")).toList();
   }
 

@@ -49,7 +49,7 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
 
   List<Step> steps() {
     List<NodeName> nodes = bricks().nodes();
-    // a volume that half of its nodes know of would be two
+    // planning without all nodes could create the volume a second time
     if (nodes.stream().anyMatch(node -> context.facts(node).isEmpty())
         || !new VolumeRules(layer, context).errors().isEmpty()) {
       return List.of();
@@ -83,14 +83,14 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
     return steps;
   }
 
-  /** Where its file system is not mounted yet, nobody knows what is there. */
+  /** Whether the brick process has died; false while its file system is not mounted yet. */
   private boolean isEnded(NodeName node, VolumeFacts seen) {
     return seen.isMade()
         && !seen.isBrickUp()
         && context.facts(node).orElseThrow().mounts().at(bricks().ground().mount()).isPresent();
   }
 
-  /** One that knows the volume, where there is one: any of them can be told. */
+  /** The node that runs the commands: the first that knows the volume, else the first of all. */
   private NodeName told() {
     List<NodeName> nodes = bricks().nodes();
     return nodes.stream()
@@ -115,7 +115,7 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
                 .build());
   }
 
-  /** By the names that their hosts files have. */
+  /** Probes the missing peers by their names in /etc/hosts. */
   private Optional<Step> meet() {
     List<NodeName> nodes = bricks().nodes();
     NodeName first = told();
@@ -164,7 +164,7 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
     options.put("auth.allow", bricks().allowed());
     // with two replicas, only the side with the first brick keeps quorum, so the two never diverge
     options.put("cluster.quorum-type", layer.replica() > 1 ? "auto" : "none");
-    // a client that waits for a dead node: 42 s otherwise
+    // how long a client waits for a dead node; the default is 42 s
     options.put("network.ping-timeout", "10");
     if (layer.isEncrypted()) {
       options.put("auth.ssl-allow", TlsKey.HOLDER);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** The rules for problems of a volume. */
 record VolumeRules(Layer.GlusterVolume layer, Context context) {
-  /** Before any node is asked. */
+  /** The findings that follow from the cluster file alone. */
   static List<Finding> of(Layer.GlusterVolume layer, Cluster cluster) {
     return layer.replica() == 2
         ? List.of(

@@ -32,7 +32,7 @@ public record Snapshot(
   /** The usability of a snapshot for a rollback. */
   public enum Validity {
     GOOD,
-    /** It overflowed, and was invalidated. */
+    /** The snapshot overflowed, and was invalidated. */
     LOST
   }
 }

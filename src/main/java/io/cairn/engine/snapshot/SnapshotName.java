@@ -8,14 +8,14 @@ import java.util.regex.Pattern;
  * be able to refer to anything else.
  */
 public record SnapshotName(String text) implements Comparable<SnapshotName> {
-  /** What is accepted, for messages. */
+  /** The naming rule, for messages. */
   public static final String RULE = "a letter or digit, then letters, digits, _ . or -, at most 64";
 
   private static final String SCHEDULED = "every-";
 
   private static final Pattern VALID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,63}");
 
-  /** Refuses a text that is no such name; use {@link #isValid} to ask first. */
+  /** Rejects an invalid name; check with {@link #isValid} first. */
   public SnapshotName {
     if (!isValid(text)) {
       throw new IllegalArgumentException("'" + text + "' is not a snapshot name: " + RULE);
@@ -28,8 +28,8 @@ public record SnapshotName(String text) implements Comparable<SnapshotName> {
   }
 
   /**
-   * Whether it has the prefix of scheduled snapshots, as in {@code every-1h-20261127T090000Z}; a
-   * manual snapshot needs another name.
+   * Whether the name has the prefix of scheduled snapshots, as in {@code
+   * every-1h-20261127T090000Z}; a manual snapshot needs another name.
    */
   public boolean isOfSchedule() {
     return text.startsWith(SCHEDULED);

@@ -22,10 +22,10 @@ public final class SnapshotScript {
   private SnapshotScript() {}
 
   /**
-   * A script; its arguments from the shift on are schedules, as in {@code 1h:3600:24}.
+   * A script whose arguments after the shift are schedules, as in {@code 1h:3600:24}.
    *
-   * @param begin comments, and what it does with its first arguments
-   * @param functions those of the engine
+   * @param begin comments, and the handling of the first arguments
+   * @param functions the engine's shell functions
    */
   public static ManagedFile of(String path, String begin, String functions) {
     return ManagedFile.whole(path, begin + COMMON + functions + MAIN)

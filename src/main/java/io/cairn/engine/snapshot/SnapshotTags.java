@@ -8,13 +8,13 @@ import io.cairn.graph.LayerName;
  * Several engines take snapshots, and each must recognize those of the others.
  */
 public final class SnapshotTags {
-  /** The tag of every one of them, beside that of the cluster. */
+  /** The tag of every snapshot, in addition to the cluster's tag. */
   public static final String TAG = "cairn-snapshot";
 
-  /** The beginning of the tag that says when it was taken. */
+  /** The prefix of the tag that records when the snapshot was taken. */
   public static final String TAKEN = "cairn-taken:";
 
-  /** In UTC, in the characters that a tag may have; to be expanded by the node's shell. */
+  /** The time in UTC, using only characters valid in a tag; expanded by the node's shell. */
   public static final String NOW = "$(date --utc +%Y-%m-%dT%H:%M:%SZ)";
 
   /**
@@ -28,7 +28,7 @@ public final class SnapshotTags {
 
   private SnapshotTags() {}
 
-  /** The tag of everything in LVM that Cairn made for the cluster. */
+  /** The tag of every LVM object that Cairn created for the cluster. */
   public static String cluster(ClusterName cluster) {
     return "cairn:" + cluster;
   }

@@ -35,7 +35,7 @@ public record SnapshotTimers(
 
   private static final String SECONDS = "[0-9]{1,12}";
 
-  /** So many periods without a snapshot are more than a clock or a busy node explains. */
+  /** More periods without a snapshot than clock skew or a busy node can explain. */
   private static final int MISSED = 3;
 
   public SnapshotTimers {
@@ -61,7 +61,7 @@ public record SnapshotTimers(
         systemctl show --property=Id,UnitFileState,ActiveState,Result,NeedDaemonReload,ActiveEnterTimestampMonotonic -- $units""");
   }
 
-  /** What the node answered; nothing where it was not asked. */
+  /** Parses the node's reply; no units if it was not probed. */
   public static SnapshotTimers of(NodeFacts facts) {
     return facts.read(
         SnapshotTimers.class,
@@ -119,7 +119,7 @@ public record SnapshotTimers(
     return units.getOrDefault(unit, Map.of()).getOrDefault(name, "");
   }
 
-  /** Whether the layer's timer is there. */
+  /** Whether the layer's timer exists. */
   public boolean isThere(LayerName layer) {
     return units.containsKey(SnapshotUnits.timer(layer));
   }
@@ -140,10 +140,10 @@ public record SnapshotTimers(
     return property(SnapshotUnits.timer(layer), "ActiveState").equals("active");
   }
 
-  /** How long the timer has been running, which is as long as the layer is in use there. */
+  /** How long the timer has been running, which is as long as the layer is active on the node. */
   Duration runningFor(LayerName layer) {
     String since = property(SnapshotUnits.timer(layer), "ActiveEnterTimestampMonotonic");
-    // in microseconds since the node came up; 0 of one that never ran
+    // in microseconds since boot; 0 for a timer that never ran
     return isRunning(layer) && since.matches("[1-9][0-9]{0,17}")
         ? up.minus(Duration.ofSeconds(Long.parseLong(since) / 1_000_000))
         : Duration.ZERO;

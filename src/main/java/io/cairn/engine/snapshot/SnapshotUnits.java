@@ -55,7 +55,7 @@ public record SnapshotUnits(
     return name(layer) + ".timer";
   }
 
-  /** The unit that takes and deletes them. */
+  /** The unit that takes and prunes the snapshots. */
   public static String service(LayerName layer) {
     return name(layer) + ".service";
   }
@@ -77,8 +77,8 @@ public record SnapshotUnits(
   }
 
   /**
-   * Requisite and not Requires: starting a snapshot by hand where the layer is not in use fails,
-   * and does not bring it into use there.
+   * Requisite and not Requires: starting a snapshot manually on a node where the layer is inactive
+   * fails, instead of activating the layer there.
    */
   private String bond() {
     return carrier.map("Requisite=%1$s\nAfter=%1$s\nPartOf=%1$s\n"::formatted).orElse("");
@@ -99,7 +99,7 @@ public record SnapshotUnits(
         .formatted(layer.name(), bond(), minutes(), carrier.orElse("timers.target"));
   }
 
-  /** Of the shortest period, where that is shorter. */
+  /** The timer's interval: the shortest period, at most {@link #LONGEST}. */
   private long minutes() {
     Duration shortest =
         layer.snapshots().stream()
@@ -109,8 +109,8 @@ public record SnapshotUnits(
     return (shortest.compareTo(LONGEST) < 0 ? shortest : LONGEST).toMinutes();
   }
 
-  // mixed: the shell alone is told to stop, and waits for the command that it runs; one that was
-  // killed could leave what it has suspended or frozen
+  // mixed: only the shell gets the stop signal, and waits for its current command; a killed command
+  // could leave a device suspended or a container frozen
   private String serviceText() {
     return """
         [Unit]
@@ -137,7 +137,7 @@ public record SnapshotUnits(
     return command;
   }
 
-  /** What the layer's schedules are, in words. */
+  /** The layer's schedules, in words. */
   public static String inWords(Layer layer) {
     return String.join(
         " and ", layer.snapshots().stream().map(SnapshotSchedule::toString).toList());
@@ -215,7 +215,7 @@ public record SnapshotUnits(
         .map(Step.Builder::build);
   }
 
-  /** The same, before the layer is renamed from that name. */
+  /** Like {@link #end}, before the layer is renamed from that name. */
   public static Optional<Step> rename(Layer layer, LayerName was, NodeName node, Context context) {
     return remove(
             was,
@@ -226,7 +226,7 @@ public record SnapshotUnits(
         .map(Step.Builder::build);
   }
 
-  /** Likewise, before the layer itself is destroyed. */
+  /** Like {@link #end}, before the layer itself is destroyed. */
   public static Optional<Step> destroy(Layer layer, NodeName node, Context context) {
     return remove(
             layer.name(),
