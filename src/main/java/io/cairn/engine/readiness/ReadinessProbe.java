@@ -25,10 +25,10 @@ public final class ReadinessProbe {
   /** EX_TEMPFAIL of sysexits.h(3head). */
   public static final int STARTING = 75;
 
-  /** Seconds that a start may give no answer, unless {@code ready-timeout} is longer. */
+  /** Seconds that a starting server may not answer, unless {@code ready-timeout} is longer. */
   private static final long START_TIMEOUT = 300;
 
-  /** Seconds that a start waits at most for a server that says that it is starting. */
+  /** The maximum wait in seconds for a server that reports that it is still starting. */
   private static final long RECOVERY_TIMEOUT = 3600;
 
   private static final String SCRIPT =
@@ -36,7 +36,7 @@ public final class ReadinessProbe {
 
   private ReadinessProbe() {}
 
-  /** The test on the machine on which the server runs. */
+  /** The test on the host on which the server runs. */
   public static String test(Readiness ready) {
     return local(ready, "");
   }
@@ -55,8 +55,8 @@ public final class ReadinessProbe {
   }
 
   /**
-   * The test inside a container. Where its image has no bash, as Alpine's, a listening port has to
-   * do (proc(5), /proc/net/tcp; state 0A is TCP_LISTEN).
+   * The test inside a container. If its image has no bash, like Alpine's, the test only checks for
+   * a listening port (proc(5), /proc/net/tcp; state 0A is TCP_LISTEN).
    */
   public static String inContainer(Readiness ready) {
     return ready
@@ -73,9 +73,9 @@ public final class ReadinessProbe {
   }
 
   /**
-   * The test from another machine, at that address; empty for a command. The host of a URL is only
-   * sent as HTTP's Host header. From there a silent server of another protocol cannot be told from
-   * a stopped one: on a well-known port both fail, and on any other both pass.
+   * The test from another host, against that address; empty for a command. The host of a URL is
+   * only sent as HTTP's Host header. Remotely, a silent server of another protocol cannot be told
+   * from a stopped one: on a well-known port both fail, and on any other both pass.
    */
   public static Optional<String> remote(Readiness ready, IpAddress address) {
     return ready.endpoint().map(endpoint -> ask(endpoint, address.toString(), ""));
@@ -115,7 +115,7 @@ public final class ReadinessProbe {
 
   /**
    * Shell for a step that waits until the test succeeds, and fails with its last reason. The time
-   * in which the server says that it is starting does not count, up to an hour.
+   * in which the server reports that it is starting does not count, up to an hour.
    */
   public static String await(Layer.Top layer, String test) {
     long declared = layer.ready().map(ready -> ready.timeout().toSeconds()).orElse(0L);

@@ -13,7 +13,7 @@ public record ReadyState(Kind kind, String reason) {
 
   /** The three outcomes of {@link ReadinessProbe}. */
   public enum Kind {
-    /** Also where nothing was asked. */
+    /** Also the result if no test was run. */
     ANSWERS,
     STARTING,
     NO_ANSWER

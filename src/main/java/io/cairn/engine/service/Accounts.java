@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param seen what the nodes answered, the active ones first
  */
 record Accounts(Layer.Service layer, Map<NodeName, ServiceFacts> seen) {
-  /** More than there are known accounts, so that no two of them ever try the same id. */
+  /** Larger than the number of known accounts, so that no two of them ever try the same ID. */
   private static final int STRIDE = 20;
 
   static Accounts of(Layer.Service layer, Context context) {
@@ -58,7 +58,7 @@ record Accounts(Layer.Service layer, Map<NodeName, ServiceFacts> seen) {
     String name = account.name();
     long uid = idOn(here, IdKind.USER, name);
     long gid = idOn(here, IdKind.GROUP, name);
-    // both tools refuse an id that another account has taken since the survey
+    // both tools refuse an ID that another account has taken since the survey
     String script =
         Script.of(
                 """
@@ -85,7 +85,7 @@ record Accounts(Layer.Service layer, Map<NodeName, ServiceFacts> seen) {
         .build();
   }
 
-  /** The id that is in use already; if the node has given that to another account, a free one. */
+  /** The ID that the account already uses; a free one if the node has given that to another. */
   private long idOn(ServiceFacts here, IdKind kind, String name) {
     Ids ids = here.ids(kind);
     return Optional.ofNullable(ids.accounts().get(name))
@@ -101,7 +101,7 @@ record Accounts(Layer.Service layer, Map<NodeName, ServiceFacts> seen) {
         .findFirst();
   }
 
-  /** An id that no other user or group has on any node. */
+  /** An ID that no other user or group has on any node. */
   long freeEverywhere(String name, long first) {
     return LongStream.iterate(first, id -> id + STRIDE)
         .filter(id -> isFree(IdKind.USER, name, id) && isFree(IdKind.GROUP, name, id))

@@ -25,7 +25,7 @@ final class DpkgWrapper {
           new ManagedFile.Content.Whole(Shell.resource(DpkgWrapper.class, "dpkg.sh")),
           List.of("sh", "-n", ManagedFile.CANDIDATE));
 
-  // apt.conf(5), "Directories"; it holds for all that use libapt, as unattended-upgrades does
+  // apt.conf(5), "Directories"; applies to all users of libapt, such as unattended-upgrades
   private static final ManagedFile SETTING =
       ManagedFile.whole(
               "/etc/apt/apt.conf.d/50cairn", "Dir::Bin::dpkg \"%s\";\n".formatted(SCRIPT.path()))

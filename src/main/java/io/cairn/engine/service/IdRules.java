@@ -25,7 +25,7 @@ record IdRules(Accounts accounts, Context context) {
       "find / /run /var /var/log -xdev -regextype egrep"
           + " -regex '/var/(lib|cache)/(lxc|docker|container[ds]|machines)' -prune -o";
 
-  /** An account, and the id that its files have. */
+  /** An account, and the ID that owns its files. */
   private record Owner(IdKind kind, String name, long id) {}
 
   List<Finding> findings() {
@@ -58,7 +58,7 @@ record IdRules(Accounts accounts, Context context) {
     return owners.stream().distinct().toList();
   }
 
-  /** After a failover or a restore, the node may know the id of the data by another name. */
+  /** After a failover or a restore, the node may map the data's ID to another name. */
   private static List<Owner> owners(ServiceFacts facts, IdKind kind) {
     Map<String, Long> owners = new TreeMap<>(facts.ids(kind).owners());
     facts
@@ -83,7 +83,7 @@ record IdRules(Accounts accounts, Context context) {
         && (owner == null || !owner.equals(facts.users().accounts().get(name)));
   }
 
-  /** The account's id on each node that has the account. */
+  /** The account's ID on each node that has the account. */
   private Map<NodeName, Long> ids(Owner owner) {
     Map<NodeName, Long> ids = new LinkedHashMap<>();
     accounts
@@ -112,10 +112,10 @@ record IdRules(Accounts accounts, Context context) {
                 + correction(owner));
   }
 
-  /** Another account is never renumbered: it may be that of a daemon that cannot be stopped. */
+  /** Never renumbers another account: it may belong to a daemon that cannot be stopped. */
   private String correction(Owner owner) {
     boolean isFree = accounts.isFree(owner.kind(), owner.name(), owner.id());
-    // ids from 1000 are those of people (Debian Policy, 9.2.2), and stay in that range
+    // IDs from 1000 are for regular users (Debian Policy, 9.2.2), and stay in that range
     long first = owner.id() < 1000 ? KnownAccount.firstId(owner.name()) : 2000;
     long wanted = isFree ? owner.id() : accounts.freeEverywhere(owner.name(), first);
     Map<NodeName, Long> ids = ids(owner);
@@ -148,7 +148,7 @@ record IdRules(Accounts accounts, Context context) {
         ServiceUnit.mounts(accounts.layer(), context.cluster()).stream()
             .map(mount -> Shell.quote(mount.mount()))
             .collect(Collectors.joining(" "));
-    // files written since a failover have the active node's id
+    // files written since a failover have the active node's ID
     return Stream.of(owner.id(), ids.getOrDefault(active().getFirst(), wanted))
         .distinct()
         .filter(id -> id != wanted)

@@ -22,7 +22,7 @@ record Ids(Map<String, Long> accounts, Map<String, Long> owners, Map<String, Lon
     data = Map.copyOf(data);
   }
 
-  /** Shell that prints lines of a word, a name and an id. */
+  /** Shell that prints lines of a keyword, a name and an ID. */
   static String probe(Layer.Service layer, List<Layer.FileSystem> mounts) {
     StringBuilder script = new StringBuilder();
     List<KnownAccount> known = KnownAccount.of(layer);
@@ -46,7 +46,7 @@ record Ids(Map<String, Long> accounts, Map<String, Long> owners, Map<String, Lon
     return script + accounts("user", "passwd", names) + "\n" + accounts("group", "group", names);
   }
 
-  // a directory service is asked by name only: it may hold any number of accounts
+  // a directory service is queried by name only: it may hold any number of accounts
   private static String accounts(String word, String database, String names) {
     String print = "awk -F : '{ print \"%s\", $1, $3 }'".formatted(word);
     return names.isEmpty()
@@ -69,7 +69,7 @@ record Ids(Map<String, Long> accounts, Map<String, Long> owners, Map<String, Lon
     return ids;
   }
 
-  /** Whether no other account has that id. */
+  /** Whether no other account has that ID. */
   boolean isFreeFor(String name, long id) {
     return accounts.entrySet().stream()
         .noneMatch(other -> other.getValue() == id && !other.getKey().equals(name));

@@ -18,8 +18,8 @@ record KnownAccount(
 
   // Home and shell are those of the adduser calls in mariadb-server.preinst and in the postinst of
   // postgresql-common, redis-tools and valkey-tools (Debian 12 and 13), rabbitmq-server, mosquitto,
-  // prometheus and slapd (Debian 12). The ids are far from where others are given out: adduser(8)
-  // counts up from 100, systemd-sysusers down from 999.
+  // prometheus and slapd (Debian 12). The IDs are far from the dynamically allocated ones:
+  // adduser(8) counts up from 100, systemd-sysusers down from 999.
   private static final List<KnownAccount> ALL =
       List.of(
           atHome("postgres", "postgresql(-[0-9.]+|-common|-all)?", "postgresql", "/bin/bash", 500),
@@ -37,7 +37,7 @@ record KnownAccount(
           atHome("prometheus", "prometheus", "prometheus", NO_LOGIN, 506),
           atHome("openldap", "slapd", "ldap", "/bin/false", 507));
 
-  /** Where the search for a free id begins for any other account. */
+  /** The first ID to try for any other account. */
   private static final int OTHER_ID = 519;
 
   private static KnownAccount atHome(
@@ -46,12 +46,12 @@ record KnownAccount(
     return new KnownAccount(name, packages, home, home, shell, id);
   }
 
-  /** Those that the service's packages create. */
+  /** The accounts that the service's packages create. */
   static List<KnownAccount> of(Layer.Service layer) {
     return ALL.stream().filter(account -> account.isCreatedByAny(layer.packages())).toList();
   }
 
-  /** The first id to try for an account of that name. */
+  /** The first ID to try for an account of that name. */
   static int firstId(String name) {
     return ALL.stream()
         .filter(account -> account.name.equals(name))

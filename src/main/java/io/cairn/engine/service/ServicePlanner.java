@@ -141,10 +141,11 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
       return Optional.empty();
     }
     if (!seen.missing().isEmpty()) {
-      // systemd is asked about units that were not there when it last looked
+      // systemd has to load the units that were installed since its last reload
       commands.addFirst(UnitCommands.RELOAD);
     }
-    // its package may have brought a generator (systemd.generator(7)), which runs only then
+    // the package may have installed a generator (systemd.generator(7)), which runs only on a
+    // reload
     commands.add(UnitCommands.RELOAD);
     return Optional.of(
         Step.layer(layer.name(), "register", node)
@@ -155,12 +156,14 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
             .build());
   }
 
-  /** A shell word for the name that an alias stands for; systemctl enables only by that. */
+  /**
+   * A shell word for the primary name behind an alias; systemctl enables a unit only by that name.
+   */
   private String primaryName() {
     return "\"$(systemctl show --property=Id --value -- %s)\"".formatted(Shell.quote(layer.unit()));
   }
 
-  /** {@code systemctl disable} would also remove a name that Alias= made, as redis.service. */
+  /** {@code systemctl disable} would also remove a link from Alias=, such as redis.service. */
   private String disabling() {
     return """
         if [ -L %1$s ]; then

@@ -34,7 +34,7 @@ final class ServiceRestoreCheck {
         .anyMatch(layer -> isOf(layer, cluster));
   }
 
-  /** Checked by the shell before it is put in place. */
+  /** The script file, syntax-checked before it is installed. */
   static ManagedFile file() {
     return ManagedFile.whole(PATH, TEXT).checkedBy("sh", "-n", ManagedFile.CANDIDATE);
   }

@@ -14,25 +14,25 @@ import java.util.stream.Collectors;
  * the node knows them, and only once the package is installed, so they are found by shell there.
  */
 record ServiceTriggers(Layer.Service layer, Cluster cluster) {
-  /** Begins each line of {@link #probe}. */
+  /** The prefix of each line that {@link #probe} prints. */
   static final String WORD = "trigger";
 
   private static final String FUNCTIONS =
       Shell.resource(ServiceTriggers.class, "triggers.sh").replaceAll("(?m)^(?:#.*)?\\n", "");
 
-  /** Shell that prints those that do not follow the service yet. */
+  /** Shell that prints the triggers that are not bound to the service yet. */
   String probe() {
     return FUNCTIONS
         + "for each in $(loose_triggers %s); do echo \"%s $each\"; done\n"
             .formatted(Shell.quote(layer.unit()), WORD);
   }
 
-  /** Shell that has them follow it; a reload must come after. */
+  /** Shell that binds the triggers to the service; a daemon-reload must follow. */
   String bind() {
     String section = ManagedFile.HEADER + "[Unit]\n";
-    // the condition also holds back one that is started by hand, or enabled below /usr. It has to
-    // wait for the mount, which would be an ordering cycle with the default Before=sockets.target
-    // (systemd.socket(5), "Default Dependencies")
+    // the condition also blocks a trigger that is started manually, or enabled below /usr. The
+    // trigger has to wait for the mount, which would be an ordering cycle with the default
+    // Before=sockets.target (systemd.socket(5), "Default Dependencies")
     String dropIn =
         section
             + """
@@ -51,7 +51,7 @@ record ServiceTriggers(Layer.Service layer, Cluster cluster) {
         + Shell.join(List.of("bind_triggers", layer.unit(), dropIn.strip(), section + "Wants="));
   }
 
-  /** Shell that undoes {@link #bind}; they stay disabled, as the service does. */
+  /** Shell that undoes {@link #bind}; the triggers stay disabled, like the service. */
   String release() {
     return FUNCTIONS + "release_triggers " + Shell.quote(layer.unit());
   }

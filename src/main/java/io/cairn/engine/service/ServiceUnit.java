@@ -24,7 +24,7 @@ final class ServiceUnit {
     return ManagedFile.whole(path(layer), text.toString());
   }
 
-  /** The units that it depends on, separated by spaces. */
+  /** The units that the service depends on, separated by spaces. */
   static String below(Layer.Service layer, Cluster cluster) {
     return cluster.lowerLayers(layer).stream()
         .flatMap(
@@ -37,7 +37,7 @@ final class ServiceUnit {
     return Units.path(layer.unit()) + ".d/cairn.conf";
   }
 
-  /** The file systems that hold its data. */
+  /** The file systems that hold the service's data. */
   static List<Layer.FileSystem> mounts(Layer.Service layer, Cluster cluster) {
     return cluster.lowerLayers(layer).stream()
         .filter(Layer.FileSystem.class::isInstance)

@@ -11,9 +11,9 @@ public final class MemberUnits {
   private MemberUnits() {}
 
   /**
-   * Shell that prints them.
+   * Shell that prints the member units.
    *
-   * @param unit a word of the shell
+   * @param unit a shell word for the umbrella unit
    */
   public static String of(String unit) {
     return "systemctl show --property=Wants,ConsistsOf --value -- %s | tr -s ' ' '\\n' | sort | uniq -d"
@@ -21,10 +21,10 @@ public final class MemberUnits {
   }
 
   /**
-   * Shell that prints those that ran, and have died. Not one that was stopped, nor one that never
-   * came up: packages bring parts that fail where nobody has set them up.
+   * Shell that prints the members that ran and then failed. Stopped members do not count, nor do
+   * those that never started: packages ship units that fail unless they are configured.
    *
-   * @param unit a word of the shell
+   * @param unit a shell word for the umbrella unit
    */
   public static String dead(String unit) {
     return """

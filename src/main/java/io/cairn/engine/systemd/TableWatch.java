@@ -73,7 +73,7 @@ public record TableWatch(String name, String rules, String table) {
                 .text()));
   }
 
-  /** The step that sets the watch up; empty where it runs as it should. */
+  /** The step that sets up the watch; empty if it is running as declared. */
   public Optional<Step> step(NodeName node, NodeFacts facts) {
     String unit = unit(name);
     boolean runs =

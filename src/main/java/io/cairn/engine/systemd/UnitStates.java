@@ -24,8 +24,8 @@ public final class UnitStates {
   /**
    * The preamble of those probes: the shell function {@code unit NAME}, which sets {@code $active}
    * to the unit's ActiveState, {@code $result} to its Result (org.freedesktop.systemd1(5)), and
-   * {@code $enabled} to {@code enabled} where it starts at boot. {@code $line_end} is a line's end,
-   * to split by.
+   * {@code $enabled} to {@code enabled} if it starts at boot. {@code $line_end} is a newline, for
+   * splitting.
    */
   public static String script(Collection<Probe> probes) {
     SequencedSet<String> units = new TreeSet<>();
@@ -33,7 +33,7 @@ public final class UnitStates {
     if (units.isEmpty()) {
       return "";
     }
-    // they are taken for patterns, in which a backslash has a meaning
+    // systemctl treats the names as glob patterns, in which a backslash is special
     String patterns =
         units.stream()
             .map(unit -> Shell.quote(unit.replace("\\", "\\\\")))

@@ -38,7 +38,7 @@ public final class Units {
    */
   public static Optional<String> active(Layer layer, Cluster cluster) {
     return switch (layer) {
-      // the volumes of a group come and go with it
+      // volumes are activated and deactivated with their group
       case Layer.Partition _, Layer.Raid _, Layer.Volume _, Layer.ThinPool _ -> Optional.empty();
       case Layer.VolumeGroup group -> Optional.of(group(group.name()));
       case Layer.Drbd drbd -> Optional.of("cairn-primary-" + drbd.name() + ".service");
@@ -78,7 +78,7 @@ public final class Units {
                   List.of(group(name));
               case Layer.Partition _, Layer.Raid _, Layer.Volume _, Layer.ThinPool _ ->
                   groupsBelow(cluster.layer(name), node, cluster);
-              // they have units of their own, which wait
+              // these have their own units, which wait for the groups
               case Layer.VolumeGroup _, Layer.Drbd _, Layer.FileSystem _, Layer.Top _ -> List.of();
             });
       }
@@ -124,7 +124,7 @@ public final class Units {
     return startsAtBoot(layer, cluster) ? "\n[Install]\nWantedBy=multi-user.target\n" : "";
   }
 
-  /** The service that is the run of such a layer, as in {@code cairn-lxc-mysql.service}. */
+  /** The service that runs a layer of that type, as in {@code cairn-lxc-mysql.service}. */
   public static String own(String type, LayerName layer) {
     return "cairn-" + type + "-" + layer + ".service";
   }
@@ -134,7 +134,7 @@ public final class Units {
     return "cairn-vg-" + group + ".service";
   }
 
-  /** The target that starts and stops everything over the resource. */
+  /** The target that starts and stops all layers above the resource. */
   public static String target(LayerName resource) {
     return "cairn-" + resource + ".target";
   }
@@ -147,7 +147,7 @@ public final class Units {
     return "/var/lib/cairn/holder/" + resource;
   }
 
-  /** Where a unit file is written. */
+  /** The path of a unit file. */
   public static String path(String unit) {
     return "/etc/systemd/system/" + unit;
   }
