@@ -8,7 +8,10 @@ import io.cairn.graph.NodeName;
  * writes data that the replica lacks.
  */
 public final class FencePeer {
-  /** Takes the resource and its nodes (drbd.conf-8.4(5), {@code fence-peer}). */
+  /**
+   * The handler; its arguments are the resource and its nodes (drbd.conf-8.4(5), {@code
+   * fence-peer}).
+   */
   public static final String SCRIPT = "/usr/local/lib/cairn/fence-peer.sh";
 
   /**

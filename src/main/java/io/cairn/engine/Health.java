@@ -4,13 +4,13 @@ package io.cairn.engine;
 public enum Health {
   /** As declared. */
   OK,
-  /** Working, with something under way: a resync, a start. */
+  /** Working, with an operation in progress, such as a resync or a start. */
   BUSY,
   /** Working, with lost redundancy or not as declared. */
   DEGRADED,
   /** Does not exist. */
   ABSENT,
-  /** The node could not tell. */
+  /** The state could not be determined. */
   UNKNOWN,
   /** Not working. */
   FAILED

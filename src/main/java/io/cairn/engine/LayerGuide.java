@@ -18,10 +18,10 @@ import java.util.stream.Collectors;
  * to change the layer.
  */
 public interface LayerGuide {
-  /** Sentences that give its size on one node, with the arithmetic. */
+  /** Sentences that give the layer's size on one node, with the arithmetic. */
   List<String> size(LayerSizes measure);
 
-  /** Sentences on the failures that it tolerates, and on how it fails. */
+  /** Sentences on the failures that the layer tolerates, and on how it fails. */
   List<String> failure();
 
   /** Read-only commands that inspect the layer on a node. */
@@ -48,7 +48,7 @@ public interface LayerGuide {
    * @param does completes "it ..."
    */
   record Use(String command, String does) {
-    /** With the device of the layer, whose path can be another one on each node. */
+    /** The command with the layer's device appended, whose path can differ between nodes. */
     public static List<Use> ofDevice(String command, String does, Layer layer, Cluster cluster) {
       Map<DevicePath, List<NodeName>> nodes = new LinkedHashMap<>();
       for (NodeName node : cluster.nodesOf(layer)) {

@@ -19,7 +19,7 @@ public record LayerSizes(Cluster cluster, NodeName node, KnownSizes sizes) {
         .collect(Collectors.joining(", "));
   }
 
-  /** The same with its size, where that is known. */
+  /** The layer's backing with its size, if known. */
   public String sizeBelow(Layer layer) {
     return below(layer) + sizes.of(cluster.below(layer, node)).map(size -> ": " + size).orElse("");
   }

@@ -52,7 +52,7 @@ public record LayerState(
     return activity.isInUse();
   }
 
-  /** Its role in one or two words. */
+  /** The layer's role in one or two words. */
   public String role() {
     return activity.word();
   }
@@ -84,7 +84,7 @@ public record LayerState(
       this(used, total, Optional.empty());
     }
 
-    /** 0 to 100, rounded up: a full thing never shows as 99. */
+    /** 0 to 100, rounded up, so that a full device never shows as 99. */
     public int percent() {
       return total.bytes() == 0 ? 0 : (int) Math.ceilDiv(used.bytes() * 100, total.bytes());
     }
@@ -93,12 +93,12 @@ public record LayerState(
   /**
    * The growth rate of space usage.
    *
-   * @param what fills first, as in {@code metadata}
-   * @param left until it is full at the present rate
-   * @param measured over which time the rate was measured: an hour, or a day
+   * @param what the space that fills first, as in {@code metadata}
+   * @param left the time until that space is full at the current rate
+   * @param measured the period over which the rate was measured: an hour or a day
    */
   public record Pace(String what, Duration left, Duration measured) {
-    /** As in {@code data full in 9 days}; no finer than anybody can know. */
+    /** As in {@code data full in 9 days}; deliberately coarse, since it is a forecast. */
     public String words() {
       return what + " full in " + about();
     }

@@ -29,7 +29,7 @@ public record UnansweredProbes(Context context) {
     return nodes().map(this::finding).toList();
   }
 
-  /** Those for the layer's nodes on which its state is unknown. */
+  /** The errors for those of the layer's nodes on which its state is unknown. */
   public List<Finding> findings(Layer layer) {
     Engine engine = context.engines().of(layer);
     return context.cluster().nodesOf(layer).stream()
@@ -38,7 +38,7 @@ public record UnansweredProbes(Context context) {
         .toList();
   }
 
-  /** The same as an aspect of each such node. */
+  /** The errors for unanswered probes, as a state of each affected node. */
   public List<NodeState> nodeStates() {
     return nodes()
         .map(
@@ -52,7 +52,7 @@ public record UnansweredProbes(Context context) {
         .toList();
   }
 
-  /** What the engine finds wrong; next to nothing where it lacks a reply. */
+  /** The engine's findings; only the certain ones if one of its replies is missing. */
   public List<Finding> check(Engine engine) {
     List<Finding> found = engine.check(context);
     return nodes().allMatch(node -> missing(engine, node).isEmpty()) ? found : certain(found);
@@ -121,7 +121,7 @@ public record UnansweredProbes(Context context) {
         .findFirst();
   }
 
-  /** Whether the probe is of another layer, and this layer's probe of that kind answered. */
+  /** Whether the probe belongs to another layer, and this layer's probe of that kind answered. */
   private boolean isOfSibling(String probe, LayerName layer, NodeName node) {
     String kind = probe.substring(0, probe.lastIndexOf(':') + 1);
     return context.facts(node).flatMap(facts -> facts.reply(kind + layer)).isPresent()

@@ -21,7 +21,7 @@ public final class BlockDevices {
   private final Map<String, List<String>> links = new HashMap<>();
 
   /**
-   * All of them.
+   * Indexes the devices of a node.
    *
    * @param devices by path, as in {@code /dev/vda}, {@code /dev/mapper/VG1-data}, in lsblk's order
    * @param aliases device node by link, as in {@code /dev/disk/by-id/virtio-store1 -> /dev/vda},
@@ -47,7 +47,7 @@ public final class BlockDevices {
     return links.size() == aliases.size() ? this : new BlockDevices(devices, links);
   }
 
-  /** In lsblk's order. */
+  /** The devices in lsblk's order. */
   public List<Device> devices() {
     return devices;
   }
@@ -83,9 +83,8 @@ public final class BlockDevices {
    * @param partitionTable gpt, dos, or empty
    * @param parents kernel paths of its backing devices
    * @param medium whether it is a rotational disk
-   * @param start where a partition begins on its disk; empty where lsblk does not say
-   * @param sector the least that it reads or writes at once (its logical sector): 512 bytes or 4
-   *     KiB; empty where the node was not asked
+   * @param start a partition's offset on its disk; empty if lsblk does not report it
+   * @param sector the logical sector size, 512 bytes or 4 KiB; empty if it was not probed
    */
   public record Device(
       String path,
@@ -133,7 +132,7 @@ public final class BlockDevices {
     return Optional.ofNullable(byNode.get(node(name)));
   }
 
-  /** Every path of the device: its own, the node behind it, and all links to that. */
+  /** Every path of the device: its own, its device node, and all links to that node. */
   public Set<String> paths(Device device) {
     String node = node(device.path());
     Set<String> paths = new TreeSet<>(List.of(device.path(), node));
@@ -161,7 +160,7 @@ public final class BlockDevices {
     return users;
   }
 
-  /** The uses of what is below that device, which come from it. */
+  /** The uses of a lower device that are due to this upper device. */
   public List<String> usersBy(Device upper) {
     if (!upper.type().equals("part")) {
       return List.of(upper.type() + " " + upper.path());

@@ -15,7 +15,7 @@ import java.util.Optional;
 public final class DeviceNames {
   private DeviceNames() {}
 
-  /** The device of the layer on that node; empty where it has none, or none known beforehand. */
+  /** The layer's device on that node; empty if it has none, or its path is not known in advance. */
   public static Optional<DevicePath> of(Layer layer, NodeName node, Cluster cluster) {
     return switch (layer) {
       case Layer.Partition _ ->
@@ -30,9 +30,9 @@ public final class DeviceNames {
   }
 
   /**
-   * An array's name with its home: what mdadm writes into the superblocks (mdadm(8), {@code
-   * --homehost}), and udev makes a link of (63-md-raid-arrays.rules). It stays the same where mdadm
-   * does not take the array for a local one and appends a number to the name below /dev/md.
+   * An array's name with its homehost. mdadm writes it into the superblocks (mdadm(8), {@code
+   * --homehost}), and udev creates a link from it (63-md-raid-arrays.rules). The link is stable
+   * even if mdadm treats the array as foreign and appends a number to its name below /dev/md.
    */
   public static String array(LayerName name, NodeName node) {
     return node + ":" + name;

@@ -21,37 +21,39 @@ public sealed interface Distribution {
   }
 
   /**
-   * The same, or Debian if it is unsupported, so that messages about a refused node can still be
-   * worded.
+   * The distribution on a node, or Debian if it is unsupported, so that messages about a refused
+   * node can still be worded.
    */
   static Distribution orDebian(SystemFacts system) {
     return of(system).orElse(ALL.getFirst());
   }
 
-  /** All of them by name, for a sentence. */
+  /** The names of all supported distributions, separated by commas. */
   static String names() {
     return ALL.stream().map(Distribution::name).collect(Collectors.joining(", "));
   }
 
-  /** As in {@code Debian 13}: with os-release(5), its ID and VERSION_ID. */
+  /** The ID and VERSION_ID of os-release(5), as in {@code Debian 13}. */
   String name();
 
-  /** Whether Cairn has ever run there. */
+  /** Whether Cairn has ever been run on this distribution. */
   boolean isTried();
 
-  /** Its packages that every node needs. */
+  /** The packages that every node needs. */
   List<String> basicPackages();
 
-  /** Its packages for automatic failover. */
+  /** The packages for automatic failover. */
   List<String> clusterPackages();
 
   /** The additional packages needed to talk to such a fence device. */
   List<String> fencePackages(Fence.Protocol protocol);
 
-  /** The source of its packages. */
+  /** The name of the distribution's package archive. */
   String archive();
 
-  /** A shell command that keeps its package manager from doing more than it is told. */
+  /**
+   * A shell command that prevents side effects of the package manager, such as service restarts.
+   */
   Optional<String> beforeInstalling();
 
   /** Advice, with a command, on installing modules that the running kernel lacks. */
@@ -74,7 +76,7 @@ public sealed interface Distribution {
 
     @Override
     public List<String> basicPackages() {
-      // ping: a network change is only confirmed when those who answered before answer again
+      // ping: a network change is confirmed only if the hosts that answered before still answer
       return List.of("iproute2", "iputils-ping");
     }
 
@@ -88,7 +90,7 @@ public sealed interface Distribution {
           .toList();
     }
 
-    // Debian 12 has all agents in fence-agents, which only suggests what some of them run
+    // Debian 12 has all agents in fence-agents, which only suggests the tools that some of them run
     @Override
     public List<String> fencePackages(Fence.Protocol protocol) {
       boolean isOnePackage = release.equals("12");
@@ -169,16 +171,15 @@ public sealed interface Distribution {
 
     @Override
     public Optional<String> beforeInstalling() {
-      // its needrestart restarts services by itself after an installation, where nobody is asked
-      // (needrestart(1) there, "ubuntu mode"); this keeps it from that (apt-pinvoke in the package)
+      // Ubuntu's needrestart automatically restarts services after a non-interactive installation
+      // (needrestart(1) there, "ubuntu mode"); this disables that (apt-pinvoke in the package)
       return Optional.of("export NEEDRESTART_SUSPEND=1");
     }
 
     /**
-     * 24.04 has a part of the modules in a package of their own, and the kernel for virtual
-     * machines comes without it (Ubuntu Server documentation, "Distributed Replicated Block
-     * Device"). From 25.10 on there is no such package: each kernel has all of them (the same,
-     * issue 718).
+     * In 24.04 some modules are in a separate package, which the kernel for virtual machines does
+     * not install (Ubuntu Server documentation, "Distributed Replicated Block Device"). From 25.10
+     * on there is no such package: each kernel has all modules (the same, issue 718).
      */
     @Override
     public String bringingModules() {
@@ -190,9 +191,9 @@ public sealed interface Distribution {
     }
 
     /**
-     * From 25.10 on it is made by dracut, on a server that was upgraded still by initramfs-tools;
+     * From 25.10 on dracut builds the initramfs, but an upgraded server still uses initramfs-tools;
      * both write {@code /boot/initrd.img-VERSION} (dracut: dracut.conf.d/debian/01-debian.conf).
-     * dracut copies LVM's configuration only where it is told to, or builds for this host alone.
+     * dracut copies LVM's configuration only on request, or in host-only mode.
      */
     @Override
     public String renewingInitramfs() {

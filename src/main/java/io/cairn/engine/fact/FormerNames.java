@@ -23,12 +23,12 @@ public record FormerNames(List<Former> all) {
 
   /** A volume of that group, with its former and its declared name. */
   public record Former(LayerName group, LayerName was, LayerName name) {
-    /** Its device path under the former name. */
+    /** The volume's device path under the former name. */
     public DevicePath from() {
       return DeviceNames.mapped(group, was);
     }
 
-    /** Its device path after the rename. */
+    /** The volume's device path after the rename. */
     public DevicePath to() {
       return DeviceNames.mapped(group, name);
     }
@@ -39,7 +39,7 @@ public record FormerNames(List<Former> all) {
     }
   }
 
-  /** Those that are declared for the node. */
+  /** The renames that are declared for the node. */
   public static FormerNames on(NodeName node, Cluster cluster) {
     List<Former> all = new ArrayList<>();
     for (Layer layer : cluster.bottomUpOn(node)) {

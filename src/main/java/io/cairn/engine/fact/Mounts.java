@@ -27,7 +27,7 @@ public record Mounts(List<Mount> all) {
     }
   }
 
-  /** What is mounted exactly at that path: the topmost mount. */
+  /** The topmost mount at exactly that path. */
   public Optional<Mount> at(String target) {
     return all.reversed().stream().filter(mount -> mount.target().equals(target)).findFirst();
   }

@@ -15,7 +15,7 @@ import java.util.function.Function;
  * Everything that one node answered in one survey: the common facts, and each engine's raw replies.
  */
 public final class NodeFacts {
-  /** The probe that tells who has a block device open for writing: device, tab, who. */
+  /** The probe for processes that have a block device open for writing: device, tab, process. */
   public static final String WRITERS = "common:writers";
 
   private final SystemFacts system;
@@ -73,17 +73,17 @@ public final class NodeFacts {
     return system;
   }
 
-  /** Its block devices. */
+  /** The node's block devices. */
   public BlockDevices blocks() {
     return blocks;
   }
 
-  /** Its mount table. */
+  /** The node's mount table. */
   public Mounts mounts() {
     return mounts;
   }
 
-  /** The names that volumes may still have there. */
+  /** The former names that volumes may still have on the node. */
   public FormerNames formerNames() {
     return formerNames;
   }
@@ -102,7 +102,7 @@ public final class NodeFacts {
     return read(type, "", facts -> reader.apply(facts));
   }
 
-  /** Likewise, of several that are read as the same type. */
+  /** Like {@link #read(Class, Function)}, with a key for several results of the same type. */
   public <T> T read(Class<T> type, Object which, Function<NodeFacts, T> reader) {
     return derived.of(type, which, () -> reader.apply(this));
   }
@@ -129,7 +129,10 @@ public final class NodeFacts {
         .formatted(system, blocks, mounts, replies);
   }
 
-  /** Who has that device open for writing, without being seen by lsblk(8): as in {@code qemu}. */
+  /**
+   * The processes that have the device open for writing, which lsblk(8) does not show, such as
+   * {@code qemu}.
+   */
   public List<String> writers(BlockDevices.Device device) {
     String node = blocks.node(device.path());
     return reply(WRITERS)

@@ -13,13 +13,13 @@ public record Observed(SequencedMap<NodeName, NodeSurvey> nodes) {
   /** Part of the reason for a node on which Cairn is not root, and so cannot see all state. */
   public static final String NO_ROOT = "Cairn needs root there";
 
-  /** In the reason of a node where sudo(8) asked for a password that nobody gave. */
+  /** Part of the reason for a node on which sudo(8) asked for a password and got none. */
   public static final String NO_PASSWORD = "sudo asks for a password there";
 
-  /** In the reason of a node whose lock somebody else holds. */
+  /** Part of the reason for a node whose lock is held by another process. */
   public static final String BUSY = "another Cairn works on this node";
 
-  /** In the reason of a node on which a probe is blocked that everything else depends on. */
+  /** Part of the reason for a node on which a probe hangs that all others depend on. */
   public static final String BLOCKED = "it accepts logins, but a basic probe has no answer";
 
   public Observed {

@@ -27,7 +27,7 @@ public record Probe(
     List<String> units,
     boolean scansDevices,
     Optional<String> fallback) {
-  /** Begins the name of a probe that reads a file. */
+  /** The name prefix of probes that read a file. */
   static final String FILE = "file:";
 
   public Probe {
@@ -49,37 +49,37 @@ public record Probe(
     return new Probe(name, script, units, scansDevices, Optional.of(partial));
   }
 
-  /** A question that needs no unit's state. */
+  /** A probe that needs no unit's state. */
   public Probe(String name, String script) {
     this(name, script, List.of());
   }
 
-  /** A file's text; answered as {@link NodeFacts#file}. */
+  /** A probe for a file's text; read the reply with {@link NodeFacts#file}. */
   public static Probe file(String path) {
     String quoted = Shell.quote(path);
-    // exit 3 tells "not there" from "not readable"
+    // exit 3 distinguishes "missing" from "not readable"
     return new Probe(FILE + path, "[ -e " + quoted + " ] || exit 3; cat " + quoted);
   }
 
-  /** The path, where that is all it asks for. */
+  /** The path, if the probe only reads a file. */
   public Optional<String> onlyFile() {
     return name.startsWith(FILE) ? Optional.of(name.substring(FILE.length())) : Optional.empty();
   }
 
-  /** A command; exit status 127 tells that the tool is not installed. */
+  /** A probe that runs a command; exit status 127 means that the tool is not installed. */
   public static Probe command(String name, List<String> argv) {
     return new Probe(name, Shell.join(argv));
   }
 
   /**
-   * Where a probe looks for the device below a layer, before anything is known of the node. Empty
-   * text where no name is known.
+   * The path of a layer's backing device, for probes that run before any facts are known. An empty
+   * string if the path is not known in advance.
    */
   public static String pathBelow(Layer layer, NodeName node, Cluster cluster) {
     return path(cluster.below(layer, node), node, cluster);
   }
 
-  /** The same as a shell word; for a volume that the file renames, whichever path exists. */
+  /** Like {@link #pathBelow}, as a shell word; for a renamed volume, whichever path exists. */
   public static String wordBelow(Layer layer, NodeName node, Cluster cluster) {
     String path = Shell.quote(pathBelow(layer, node, cluster));
     return FormerNames.on(node, cluster).all().stream()
@@ -92,7 +92,7 @@ public record Probe(
         .orElse(path);
   }
 
-  /** The same for one of several backings of a layer. */
+  /** Like {@link #pathBelow}, for one of several backings of a layer. */
   public static String path(Below.Ground ground, NodeName node, Cluster cluster) {
     return switch (ground) {
       case Below.OnDisk(var path) -> path.text();

@@ -19,12 +19,12 @@ public sealed interface Seen<T> {
   /** An object whose state the node could not report. */
   record Unknown<T>(String why) implements Seen<T> {}
 
-  /** The value, where it is there. */
+  /** The value, if the object exists. */
   default Optional<T> found() {
     return this instanceof Present<T>(T value) ? Optional.of(value) : Optional.empty();
   }
 
-  /** Whether it is provably not there. */
+  /** Whether the object provably does not exist. */
   default boolean isMissing() {
     return this instanceof Missing<T>;
   }

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The action of a step. */
 public sealed interface Action {
-  /** Commands on the step's node, in order; the first that fails ends it. */
+  /** Commands on the step's node, in order; the first failure ends the step. */
   record Run(List<Command> commands) implements Action {
     public Run {
       commands = List.copyOf(commands);
@@ -13,8 +13,8 @@ public sealed interface Action {
   }
 
   /**
-   * A secret carried from another node to the step's node through Cairn's two connections: what
-   * {@code read} prints there is the standard input of {@code write} here. It is never shown,
+   * A secret copied from another node to the step's node through Cairn's two connections: the
+   * output of {@code read} there is the standard input of {@code write} here. It is never shown,
    * logged or journalled.
    */
   record Carry(NodeName from, Command read, Command write) implements Action {}

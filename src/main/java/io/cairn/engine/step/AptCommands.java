@@ -7,8 +7,8 @@ import java.util.List;
 
 /** The commands that install Debian packages, shared by all engines. */
 public final class AptCommands {
-  // At first boot Debian's own timers hold the locks for minutes. apt-get waits by itself only for
-  // dpkg's (DPkg::Lock::Timeout), and tries once for those of its lists and archives (apt-pkg,
+  // At first boot Debian's own timers hold the locks for minutes. apt-get waits only for dpkg's
+  // lock (DPkg::Lock::Timeout), and tries those of its lists and archives once (apt-pkg,
   // acquire.cc); dpkg never waits.
   private static final int LOCK_SECONDS = 300;
   private static final int PAUSE_SECONDS = 3;
@@ -30,7 +30,7 @@ public final class AptCommands {
           + Shell.join(List.of("env", "DEBIAN_FRONTEND=noninteractive"))
           + " dpkg --force-confdef --force-confold --configure --pending; fi";
 
-  /** Where a node may have a {@code dpkg} that apt runs in place of the real one. */
+  /** The directory of a {@code dpkg} wrapper that apt runs instead of the real one, if any. */
   public static final String WRAPPERS = "/usr/local/lib/cairn/apt";
 
   private AptCommands() {}
@@ -60,7 +60,7 @@ public final class AptCommands {
         .formatted(String.join(" ", packages), install, Shell.join(List.of(apt("update"))));
   }
 
-  /** The beginning of a call of apt-get. */
+  /** The first arguments of an apt-get command. */
   public static String[] apt(String verb) {
     return new String[] {
       "patiently", "env", "DEBIAN_FRONTEND=noninteractive", "apt-get", "--quiet=2", verb

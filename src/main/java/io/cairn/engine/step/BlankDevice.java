@@ -22,8 +22,8 @@ public final class BlankDevice {
   private BlankDevice() {}
 
   /**
-   * Whether a device may hold what was there before Cairn: resources, arrays and volumes are made
-   * on devices that were proven blank.
+   * Whether a device may hold data that predates Cairn. Resources, arrays and volumes cannot: they
+   * are created on devices that were proven blank.
    */
   public static boolean isToBeProven(Below.Ground device, Cluster cluster) {
     return switch (device) {
@@ -32,7 +32,7 @@ public final class BlankDevice {
     };
   }
 
-  /** Asks for the device's first MiB; the path may be empty, as of a device that is not named. */
+  /** Probes the device's first MiB; the path may be empty if it is not known. */
   public static Probe probe(String path) {
     // cmp(1): 0 for the same, 1 for a difference, 2 for trouble
     return new Probe(
@@ -45,8 +45,8 @@ public final class BlankDevice {
   }
 
   /**
-   * What the device holds at its beginning, as in {@code data without a signature in its first
-   * MiB}; empty where that is zero, the device is not there, or it was not asked.
+   * The content at the start of the device, as in {@code data without a signature in its first
+   * MiB}; empty if that is all zeros, or the device does not exist or was not probed.
    */
   public static Optional<String> seen(NodeFacts facts, DevicePath device) {
     return facts
@@ -60,12 +60,12 @@ public final class BlankDevice {
                 });
   }
 
-  /** Whether it was asked what the device begins with, and the device did not answer. */
+  /** Whether the probe failed to read the start of the device. */
   public static boolean isUnreadable(NodeFacts facts, DevicePath device) {
     return facts.reply(name(device.text())).filter(reply -> reply.exit() == 2).isPresent();
   }
 
-  /** The device is there, and as large as it was when this was planned. */
+  /** The device exists, and has the same size as at planning time. */
   public static Guard isOfSize(DevicePath device, String noun, Size size) {
     return Guard.that(
         device + " is " + noun + " of " + size.bytes() + " bytes",
@@ -73,7 +73,7 @@ public final class BlankDevice {
             .formatted(Shell.quote(device.text()), size.bytes()));
   }
 
-  /** No signature at all, asked in two ways. */
+  /** The device has no signature, according to both wipefs(8) and blkid(8). */
   public static Guard isBlank(DevicePath device) {
     return Guard.that(
         device + " is blank",
@@ -95,7 +95,7 @@ public final class BlankDevice {
             .formatted(Shell.quote(device.text())));
   }
 
-  /** The first MiB, where most things begin, is zero. */
+  /** The first MiB, where most formats have their header, is all zeros. */
   public static Guard isZeroAtItsBeginning(DevicePath device) {
     return Guard.that(
         device + " begins with zeros",

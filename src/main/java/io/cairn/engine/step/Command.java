@@ -17,7 +17,7 @@ public sealed interface Command {
     }
   }
 
-  /** A piece of POSIX shell, for what arguments alone cannot say: a condition, a pipe, a wait. */
+  /** POSIX shell, for what an argument list cannot express: a condition, a pipe, a wait. */
   record Script(String text) implements Command {}
 
   /**
@@ -27,8 +27,8 @@ public sealed interface Command {
   record Put(ManagedFile file) implements Command {}
 
   /**
-   * Waits until udev has given new devices their names, and knows of changed signatures: two
-   * minutes at most (udevadm(8)).
+   * Waits at most two minutes until udev has named new devices and seen changed signatures
+   * (udevadm(8)).
    */
   Command SETTLE = exec("udevadm", "settle");
 
@@ -57,7 +57,7 @@ public sealed interface Command {
   }
 
   /**
-   * The text that a person reads and could type: a file is named here, its content stands apart.
+   * The text for a person to read or type; a file is only named, its content is shown separately.
    */
   default String shown() {
     return switch (this) {

@@ -11,7 +11,7 @@ import io.cairn.graph.NodeName;
  */
 public record Condition(String what) implements Comparable<Condition> {
   /**
-   * The layer exists on the node (resource configured and up, partition made, file system made).
+   * The layer exists on the node (resource configured and up, partition or file system created).
    */
   public static Condition ready(LayerName layer, NodeName node) {
     return new Condition(layer + " ready on " + node);

@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
  * @param there holds where it is there, and Cairn's
  */
 public record CreateIfMissing(String name, Guard there) {
-  /** What is added to the intent of a step. */
+  /** The suffix for the intent of a step. */
   public static final String WORDS = " if it is missing";
 
-  /** The guards as one, which need not hold where nothing is made. */
+  /** The guards combined into one, which also holds if the object already exists. */
   public Guard easedGuard(List<Guard> guards) {
     return Guard.that(
         guards.stream().map(Guard::what).collect(Collectors.joining("; "))

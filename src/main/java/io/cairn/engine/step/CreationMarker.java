@@ -14,7 +14,7 @@ import java.util.List;
  * @param path the marker file; it lists the devices, one per line
  */
 public record CreationMarker(String path) {
-  /** The probe that reads it. */
+  /** The probe that reads the marker. */
   public Probe probe() {
     return Probe.file(path);
   }
@@ -47,12 +47,12 @@ public record CreationMarker(String path) {
     return path.substring(0, path.lastIndexOf('/'));
   }
 
-  /** Whether it is there, for whatever devices. */
+  /** Whether the marker exists, for any devices. */
   public boolean isThere(NodeFacts facts) {
     return facts.file(path).found().isPresent();
   }
 
-  /** Whether it names that device. */
+  /** Whether the marker lists that device. */
   public boolean isOn(DevicePath device, NodeFacts facts) {
     return facts
         .file(path)
@@ -61,7 +61,7 @@ public record CreationMarker(String path) {
         .isPresent();
   }
 
-  /** A shell condition: it names that device. */
+  /** A shell condition: the marker lists that device. */
   public String names(DevicePath device) {
     return "grep --quiet --no-messages --line-regexp --fixed-strings -e %s -- %s"
         .formatted(Shell.quote(device.text()), Shell.quote(path));

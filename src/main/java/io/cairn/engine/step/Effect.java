@@ -4,8 +4,8 @@ package io.cairn.engine.step;
 public enum Effect {
   /** No running service is affected. */
   SAFE,
-  /** Something that runs is interrupted: a service stops, a link goes down for a moment. */
+  /** Something is interrupted: a service stops, or a link goes down briefly. */
   DISRUPTIVE,
-  /** Data can be lost if the target is not the one meant; such a step needs a guard. */
+  /** Data can be lost if the target is not the intended one; such a step needs a guard. */
   DESTRUCTIVE
 }

@@ -9,7 +9,7 @@ import java.util.List;
  * into place, synced.
  */
 final class FileScript {
-  // read and printf are the shell's own, so that a secret stands in no argument list
+  // read and printf are shell builtins, so the secret appears in no argument list
   private static final String FILL_IN =
       """
       while IFS= read -r line; do
@@ -56,10 +56,10 @@ final class FileScript {
     script.append("if [ -e ").append(path).append(" ]; then ( umask 077; mkdir -p ");
     script.append(ManagedFile.BACKUPS).append(" && cp -p ").append(path).append(' ').append(kept);
     script.append(".$(date -u +%Y%m%dT%H%M%SZ) ); fi\n");
-    // two lines, not &&: the shell does not stop at a failure left of it
+    // two lines, not &&: set -e ignores a failure on the left of &&
     script.append("sync ").append(beside).append('\n');
     script.append("mv -f ").append(beside).append(' ').append(path).append('\n');
-    // the name is in the directory: without this a loss of power can take a new file away again
+    // syncs the directory entry, or a power loss could lose a new file
     script.append("sync ").append(Shell.quote(parent(file.path())));
     return script.toString();
   }

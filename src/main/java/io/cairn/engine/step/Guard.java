@@ -49,7 +49,7 @@ public record Guard(String what, Command test) {
             .formatted(Shell.quote(device.text())));
   }
 
-  /** What is mounted at that path comes from this device. */
+  /** The path is mounted from this device. */
   public static Guard isMounted(String mount, DevicePath device) {
     return that(
         mount + " is mounted from " + device,

@@ -27,7 +27,7 @@ public record ManagedFile(String path, String mode, Content content, List<String
   public static final String HEADER =
       "# Managed by Cairn. Changes here are overwritten; change the cluster file.\n";
 
-  /** Begins the place of a secret in a text; see {@link #secretIn}. */
+  /** The prefix of a secret's placeholder; see {@link #secretIn}. */
   static final String SECRET = "@CAIRN_SECRET:";
 
   private static final Pattern MODE = Pattern.compile("0[0-7]{3}");
@@ -44,7 +44,7 @@ public record ManagedFile(String path, String mode, Content content, List<String
     /** The whole file. */
     record Whole(String text) implements Content {}
 
-    /** The lines between two marks; the rest is left as it is. */
+    /** The lines between two markers; the rest of the file is left unchanged. */
     record Block(String id, String text) implements Content {
       /** The line before the block. */
       public String begin() {
@@ -71,7 +71,7 @@ public record ManagedFile(String path, String mode, Content content, List<String
     return new ManagedFile(path, "0644", new Content.Block(id, text), List.of());
   }
 
-  /** A file without its marked block, mode 0644; one that is not there stays so. */
+  /** A file without its marked block, mode 0644; a missing file is not created. */
   public static ManagedFile without(String path, String id) {
     return new ManagedFile(path, "0644", new Content.Without(new Content.Block(id, "")), List.of());
   }
@@ -87,15 +87,15 @@ public record ManagedFile(String path, String mode, Content content, List<String
   }
 
   /**
-   * Stands in a text for a secret: the first line of that file on the node, filled in there, so
-   * that it is in no plan, journal or argument list. One to a line; the text with it is what a
-   * survey compares, so its probe must put the same words in the place of the secret.
+   * A placeholder for a secret: the first line of that file on the node. It is substituted on the
+   * node, so the secret is in no plan, journal or argument list. At most one per line. A survey
+   * compares the text with the placeholder, so its probe must replace the secret with it.
    */
   public static String secretIn(String file) {
     return SECRET + file + "@";
   }
 
-  /** The probe that reads it. */
+  /** The probe that reads the file. */
   public Probe probe() {
     return Probe.file(path);
   }
@@ -129,7 +129,7 @@ public record ManagedFile(String path, String mode, Content content, List<String
     };
   }
 
-  /** The text that is Cairn's. */
+  /** The text that Cairn manages. */
   public String text() {
     return switch (content) {
       case Content.Whole(var text) -> text;

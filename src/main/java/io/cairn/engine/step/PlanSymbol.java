@@ -12,7 +12,6 @@ public enum PlanSymbol {
     this.sign = sign;
   }
 
-  /** The sign itself. */
   public String sign() {
     return sign;
   }

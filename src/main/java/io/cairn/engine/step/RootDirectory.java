@@ -8,15 +8,15 @@ import io.cairn.shell.Shell;
  * mount point may belong to the user of a service, who could then put another in its place.
  */
 public record RootDirectory(String mount, String name) {
-  /** The word before a path in what {@link #probe} prints. */
+  /** The keyword before a path in the output of {@link #probe}. */
   public static final String WRITABLE = "writable";
 
-  /** Its absolute path. */
+  /** The directory's absolute path. */
   public String path() {
     return mount + "/" + name;
   }
 
-  /** A shell condition: it is a directory, not a link to one, and only root can write to it. */
+  /** A shell condition: the path is a directory, not a link, and only root can write to it. */
   public String isRoots() {
     return isRoots(Shell.quote(path()));
   }
@@ -26,7 +26,7 @@ public record RootDirectory(String mount, String name) {
         .formatted(word);
   }
 
-  /** It is root's, or is not there yet. */
+  /** Only root can write to the directory, or it does not exist yet. */
   public Guard guard() {
     return Guard.that(
         path() + " is a directory that only root can write to, or is not there",
@@ -34,8 +34,8 @@ public record RootDirectory(String mount, String name) {
   }
 
   /**
-   * Runs that shell in it, unless it is not root's. Relative paths stay with the directory that was
-   * checked, whatever is renamed meanwhile.
+   * Runs the script in the directory, and fails unless only root can write to it. Relative paths
+   * keep referring to the directory that was checked, even if it is renamed meanwhile.
    */
   public Command within(String script) {
     return Command.script(
@@ -53,7 +53,10 @@ public record RootDirectory(String mount, String name) {
             .text());
   }
 
-  /** Shell that prints {@code writable PATH} for it and the mount point, unless that is root's. */
+  /**
+   * Shell that prints {@code writable PATH} for the directory and for the mount point, if users
+   * other than root can write to them.
+   */
   public String probe() {
     return "find %s %s -maxdepth 0 \\( ! -uid 0 -o -perm /022 \\) -printf '%s %%p\\n' 2> /dev/null"
         .formatted(Shell.quote(mount), Shell.quote(path()), WRITABLE);

@@ -9,7 +9,7 @@ import io.cairn.shell.Script;
  * @param bytes how many it is made of, each two hexadecimal digits
  */
 public record SecretFile(String path, int bytes) {
-  /** One that nobody guesses. */
+  /** A secret of 20 random bytes. */
   public SecretFile(String path) {
     this(path, 20);
   }
@@ -18,7 +18,7 @@ public record SecretFile(String path, int bytes) {
     return path.substring(0, path.lastIndexOf('/'));
   }
 
-  /** Makes one. */
+  /** Generates the secret. */
   public Command make() {
     return Command.script(
         Script.of(
@@ -37,17 +37,17 @@ public record SecretFile(String path, int bytes) {
             .text());
   }
 
-  /** With the end of its line. */
+  /** The file's length, including the newline. */
   private int length() {
     return 2 * bytes + 1;
   }
 
-  /** Prints it, to be carried. */
+  /** Prints the secret, for transfer to another node. */
   public Command read() {
     return Command.exec("cat", path);
   }
 
-  /** Takes it from the standard input. */
+  /** Stores the secret from standard input. */
   public Command write() {
     return Command.script(
         """

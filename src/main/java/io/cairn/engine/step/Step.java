@@ -46,7 +46,7 @@ public record Step(
     }
   }
 
-  /** The commands that it runs on its node. */
+  /** The commands that the step runs on its node. */
   public List<Command> commands() {
     return switch (action) {
       case Action.Run(var commands) -> commands;
@@ -95,13 +95,13 @@ public record Step(
       return this;
     }
 
-    /** Another sign than {@code +}. */
+    /** Sets a sign other than {@code +}. */
     public Builder mark(PlanSymbol mark) {
       this.mark = mark;
       return this;
     }
 
-    /** Another effect than safe. */
+    /** Sets an effect other than safe. */
     public Builder effect(Effect effect) {
       this.effect = effect;
       return this;
@@ -124,7 +124,7 @@ public record Step(
       return this;
     }
 
-    /** A secret that it carries here from another node. */
+    /** Makes the step copy a secret from another node. */
     public Builder carries(NodeName from, Command read, Command write) {
       carried = Optional.of(new Action.Carry(from, read, write));
       return this;
@@ -154,7 +154,6 @@ public record Step(
       return this;
     }
 
-    /** The step. */
     public Step build() {
       if (carried.isPresent() && !commands.isEmpty()) {
         throw new IllegalStateException("a step either runs commands or carries a secret");

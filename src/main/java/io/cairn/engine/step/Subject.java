@@ -10,7 +10,7 @@ public sealed interface Subject {
   /** A setting of the node itself, as in {@code packages}. */
   record OfNode(String aspect) implements Subject {}
 
-  /** The word that stands for it in a plan. */
+  /** The subject's name in a plan. */
   default String word() {
     return switch (this) {
       case OfLayer(var layer) -> layer.text();
