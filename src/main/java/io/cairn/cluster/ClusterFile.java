@@ -36,7 +36,7 @@ public record ClusterFile(Cluster cluster, Positions positions, List<Problem> wa
    * Reads the text of a cluster file.
    *
    * @param fileName for positions, as in {@code cluster.yaml}; nothing is opened
-   * @param text all of it
+   * @param text the complete text
    */
   public static ParseResult parse(String fileName, String text) {
     return parse(fileName, new FileText(text, StandardCharsets.UTF_8));

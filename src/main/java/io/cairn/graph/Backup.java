@@ -41,7 +41,7 @@ public record Backup(
     before = Map.copyOf(before);
   }
 
-  /** The repository as the nodes name it to restic; see {@link #sshOptions}. */
+  /** The repository location that the nodes pass to restic; see {@link #sshOptions}. */
   public String location() {
     return SftpRepository.parse(to)
         .map(SftpRepository::location)
@@ -53,12 +53,12 @@ public record Backup(
     return to.startsWith("rest:");
   }
 
-  /** The user that the URL of a REST server names. */
+  /** The user name in the URL of a REST server. */
   public Optional<String> restUser() {
     return REST_USER.matcher(to).results().map(found -> found.group(2)).findFirst();
   }
 
-  /** The options of ssh(1) for what {@link #location} cannot say; mostly empty. */
+  /** The ssh(1) options for settings that {@link #location} cannot express; usually empty. */
   public String sshOptions() {
     return SftpRepository.parse(to).map(SftpRepository::sshOptions).orElse("");
   }
@@ -68,7 +68,7 @@ public record Backup(
     return to.startsWith("s3:");
   }
 
-  /** Whether the repository is on another server, and not a directory on the nodes. */
+  /** Whether the repository is on an SFTP server. */
   public boolean isRemote() {
     return to.startsWith("sftp:");
   }

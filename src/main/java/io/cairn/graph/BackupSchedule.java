@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /** A backup schedule: the calendar events at which backups start. */
 public record BackupSchedule(List<CalendarEvent> events) {
-  /** The time of a daily backup for which the file names none. */
+  /** The default time of a daily backup. */
   public static final String DEFAULT = "02:00";
 
   /** The shorthands of systemd.time(7), except for the time of {@code daily}. */
@@ -79,7 +79,9 @@ public record BackupSchedule(List<CalendarEvent> events) {
         + text.substring(word.length());
   }
 
-  /** Empty where the times would differ from one hour or day to the next. */
+  /**
+   * The event for that interval; empty if its times would vary from one hour or day to the next.
+   */
   private static Optional<String> every(int minutes) {
     if (minutes == WEEK || minutes == DAY || minutes == HOUR) {
       return Optional.of(minutes == WEEK ? "Mon" : minutes == DAY ? DEFAULT : "*:00");
@@ -114,12 +116,12 @@ public record BackupSchedule(List<CalendarEvent> events) {
     return shortest;
   }
 
-  /** As in {@code 02:00}, where that is all of it. */
+  /** The time, as in {@code 02:00}, if the schedule is a single daily event. */
   public Optional<String> dailyTime() {
     return events.size() == 1 ? events.getFirst().dailyTime() : Optional.empty();
   }
 
-  /** As in {@code each day at 02:00} or {@code at *-*-* *:00:00}. */
+  /** A description, as in {@code each day at 02:00} or {@code at *-*-* *:00:00}. */
   public String words() {
     return dailyTime()
         .map("each day at "::concat)

@@ -32,7 +32,7 @@ public sealed interface Below {
     }
   }
 
-  /** A disk of the node, or any block device that was there before Cairn. */
+  /** A disk of the node, or any other block device that Cairn did not create. */
   record OnDisk(DevicePath path) implements Ground {
     @Override
     public String text() {
@@ -42,7 +42,7 @@ public sealed interface Below {
 
   /** Several devices together, such as the members of an array. */
   record Several(List<Ground> grounds) implements Local {
-    /** Copies the list, and refuses an empty one and duplicates. */
+    /** Copies the list, and rejects an empty list and duplicates. */
     public Several {
       grounds = List.copyOf(grounds);
       if (grounds.isEmpty() || grounds.stream().distinct().count() < grounds.size()) {

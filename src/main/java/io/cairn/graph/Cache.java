@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param kind the kernel target
  */
 public record Cache(Below on, Size size, Optional<Size> metadata, Mode mode, Kind kind) {
-  /** Refuses what the kernel's dm-writecache cannot do. */
+  /** Rejects settings that the kernel's dm-writecache does not support. */
   public Cache {
     if (kind == Kind.DM_WRITECACHE && (mode != Mode.WRITEBACK || metadata.isPresent())) {
       throw new IllegalArgumentException(
@@ -24,9 +24,9 @@ public record Cache(Below on, Size size, Optional<Size> metadata, Mode mode, Kin
 
   /** The cache mode, which determines when a write completes (lvmcache(7), {@code --cachemode}). */
   public enum Mode {
-    /** On the slow device as well: losing the cache loses nothing. */
+    /** A write completes on the slow device too, so losing the cache loses no data. */
     WRITETHROUGH,
-    /** In the cache: losing the cache loses what was not written back. */
+    /** A write completes in the cache, so losing the cache loses its dirty blocks. */
     WRITEBACK
   }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param weekdays from 1, Monday
  * @param fromEnd whether the days count from the end of the month, as in {@code *-*~01}
- * @param zone empty where it is that of the node
+ * @param zone the time zone; empty for the node's own
  */
 public record CalendarEvent(
     CalendarField weekdays,
@@ -49,7 +49,7 @@ public record CalendarEvent(
     }
     boolean fromEnd = part(parts, "from", "-").equals("~");
     String days = part(parts, "days", "*");
-    // from the end, a repetition runs the other way
+    // a repetition that counts from the end of the month runs backwards
     if (fromEnd && !days.matches("[0-9,]+")) {
       return Optional.empty();
     }
@@ -74,7 +74,7 @@ public record CalendarEvent(
     return Optional.ofNullable(parts.group(name)).orElse(otherwise);
   }
 
-  /** Only a name of the tz database: systemd takes no offset. */
+  /** Accepts only names of the tz database: systemd does not support offsets. */
   private static ZoneId zone(String name) {
     if (name.startsWith("SystemV/") || !ZoneId.getAvailableZoneIds().contains(name)) {
       throw new IllegalArgumentException("no time zone: " + name);
@@ -82,7 +82,7 @@ public record CalendarEvent(
     return ZoneId.of(name);
   }
 
-  /** From {@code Mon-Wed,saturday} to {@code 1..3,6}. */
+  /** Converts weekday names to numbers: {@code Mon-Wed,saturday} becomes {@code 1..3,6}. */
   private static String numbered(String weekdays) {
     String text = weekdays.toUpperCase(Locale.ROOT).replace("-", "..").replaceFirst(",$", "");
     for (DayOfWeek day : DayOfWeek.values()) {
@@ -92,7 +92,7 @@ public record CalendarEvent(
     return text;
   }
 
-  /** When it first elapses after that moment, on a node in that time zone. */
+  /** The next occurrence after that moment, on a node in that time zone. */
   Optional<Instant> after(Instant moment, ZoneId ofNode) {
     ZoneId in = zone.orElse(ofNode);
     LocalDate first = moment.atZone(in).toLocalDate();
@@ -117,14 +117,14 @@ public record CalendarEvent(
         .map(time -> time.atZone(in).toInstant());
   }
 
-  /** As in {@code 02:00}, where it is once each day by the node's clock. */
+  /** The time, as in {@code 02:00}, if the event elapses once a day in the node's time zone. */
   Optional<String> dailyTime() {
     return Optional.of(toString())
         .filter(text -> text.matches("\\*-\\*-\\* \\d\\d:\\d\\d:00"))
         .map(text -> text.substring("*-*-* ".length(), text.length() - ":00".length()));
   }
 
-  /** As {@code OnCalendar=} takes it. */
+  /** The event in the syntax of {@code OnCalendar=}. */
   @Override
   public String toString() {
     return (weekdays.isAll() ? "" : names(weekdays.values()) + " ")

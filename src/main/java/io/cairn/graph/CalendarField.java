@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  * One field of a {@link CalendarEvent}, such as its hours.
  *
  * @param values ascending
- * @param isAll whether they are all that the field can have
+ * @param isAll whether they cover the field's whole range
  */
 public record CalendarField(List<Integer> values, boolean isAll) {
   private static final Pattern RANGE =
@@ -60,7 +60,7 @@ public record CalendarField(List<Integer> values, boolean isAll) {
     return (value < 10 ? "0" : "") + value;
   }
 
-  /** As systemd.time(7) has it; more than four equally spaced values as a range. */
+  /** The field in systemd.time(7) syntax; more than four equally spaced values become a range. */
   @Override
   public String toString() {
     if (isAll) {

@@ -89,7 +89,7 @@ public final class Cluster {
     this.stacking = Stacking.of(this.nodes, this.layers);
   }
 
-  /** The same with other nodes of the same names. */
+  /** A copy with each node transformed; the names must not change. */
   public Cluster withNodes(UnaryOperator<Node> change) {
     SequencedMap<NodeName, Node> changed = new LinkedHashMap<>();
     nodes.forEach((name, node) -> changed.put(name, change.apply(node)));
@@ -97,33 +97,28 @@ public final class Cluster {
         name, changed, networks, layers, failover, policy, lab, backup, firewall, provider);
   }
 
-  /** The same with other layers. */
+  /** A copy with other layers. */
   public Cluster withLayers(SequencedMap<LayerName, Layer> changed) {
     return new Cluster(
         name, nodes, networks, changed, failover, policy, lab, backup, firewall, provider);
   }
 
-  /** The cluster's own name. */
   public ClusterName name() {
     return name;
   }
 
-  /** All nodes. */
   public SequencedMap<NodeName, Node> nodes() {
     return nodes;
   }
 
-  /** All networks. */
   public SequencedMap<NetworkName, Network> networks() {
     return networks;
   }
 
-  /** All layers. */
   public SequencedMap<LayerName, Layer> layers() {
     return layers;
   }
 
-  /** The cluster's failover mode. */
   public Failover failover() {
     return failover;
   }
@@ -165,19 +160,16 @@ public final class Cluster {
     return provider;
   }
 
-  /** The layer of that name. */
   public Layer layer(LayerName layer) {
     return Optional.ofNullable(layers.get(layer))
         .orElseThrow(() -> new NoSuchElementException("no layer " + layer));
   }
 
-  /** The node of that name. */
   public Node node(NodeName node) {
     return Optional.ofNullable(nodes.get(node))
         .orElseThrow(() -> new NoSuchElementException("no node " + node));
   }
 
-  /** The network of that name. */
   public Network network(NetworkName network) {
     return Optional.ofNullable(networks.get(network))
         .orElseThrow(() -> new NoSuchElementException("no network " + network));
@@ -274,7 +266,7 @@ public final class Cluster {
     return stacking.mobility(layer.name());
   }
 
-  /** Whether several nodes work with the layer at the same time, with the same data. */
+  /** Whether the layer is active on several nodes at once, with the same data. */
   public boolean isShared(Layer layer) {
     return mobility(layer) instanceof Mobility.Shared;
   }
@@ -293,7 +285,7 @@ public final class Cluster {
         .toList();
   }
 
-  /** The resource and all that moves between the nodes with it, bottom up. */
+  /** The resource and all layers that fail over with it, bottom up. */
   public List<Layer> movingWith(Layer.Drbd resource) {
     return upFrom(resource).stream()
         .filter(layer -> mobility(layer).resource().filter(resource::equals).isPresent())

@@ -9,7 +9,7 @@ public record ClusterName(String text) implements Comparable<ClusterName> {
 
   private static final Pattern VALID = Pattern.compile("[A-Za-z][A-Za-z0-9_.-]{0,31}");
 
-  /** Refuses a text that is no such name; use {@link #isValid} to ask first. */
+  /** Rejects an invalid name; check with {@link #isValid} first. */
   public ClusterName {
     if (!isValid(text)) {
       throw new IllegalArgumentException("'" + text + "' is not a valid name: " + RULE);

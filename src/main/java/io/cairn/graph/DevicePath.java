@@ -11,7 +11,7 @@ public record DevicePath(String text) implements Comparable<DevicePath> {
   private static final Pattern KERNEL_NAME =
       Pattern.compile("/dev/(?:[shv]d[a-z]+|xvd[a-z]+|nvme\\d+n\\d+|md\\d+)(?:p?\\d+)?");
 
-  /** Refuses a text that is no such path; use {@link #isValid} to ask first. */
+  /** Rejects an invalid path; check with {@link #isValid} first. */
   public DevicePath {
     if (!isValid(text)) {
       throw new IllegalArgumentException("'" + text + "' is not a device path: " + RULE);

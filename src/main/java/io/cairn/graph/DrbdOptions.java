@@ -25,11 +25,11 @@ public record DrbdOptions(
 
   /** The replication protocol, which determines when a write completes (drbd.conf-8.4(5)). */
   public enum Protocol {
-    /** On the local disk and in the local send buffer: a dead primary can cost the last writes. */
+    /** Complete on the local disk and in the send buffer: a failover can lose the latest writes. */
     A,
-    /** On the local disk and in the peer's memory. */
+    /** Complete on the local disk and in the peer's memory. */
     B,
-    /** On both disks. */
+    /** Complete on both disks. */
     C
   }
 
@@ -37,7 +37,7 @@ public record DrbdOptions(
   public enum Link {
     /** A WAN link: low bandwidth, high latency, and occasional outages of seconds. */
     WAN,
-    /** A cable or a switch. */
+    /** A direct or switched link. */
     LAN
   }
 
@@ -55,7 +55,7 @@ public record DrbdOptions(
   /**
    * The maximum resync rate.
    *
-   * @param perSecond empty where it follows from the measured link and disks
+   * @param perSecond empty if it is derived from the measured link and disks
    */
   public record Rate(Optional<Size> perSecond) implements Comparable<Rate> {
     static final Rate MEASURED = new Rate(Optional.empty());
@@ -74,7 +74,6 @@ public record DrbdOptions(
     WHERE_THIN,
     /** On any volume; a thick one needs as much space again. */
     ALWAYS,
-    /** Never. */
     NEVER
   }
 

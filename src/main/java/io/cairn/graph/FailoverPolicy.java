@@ -7,7 +7,7 @@ import java.util.Optional;
  * The settings of automatic failover.
  *
  * @param witness the node that has the third vote
- * @param nodeTimeout how long a node may be silent; empty where the kind of link decides
+ * @param nodeTimeout how long a node may be unresponsive; empty to derive it from the link type
  * @param failback whether a resource returns to its preferred node once that is up to date
  */
 public record FailoverPolicy(

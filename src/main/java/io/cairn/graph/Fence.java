@@ -34,7 +34,7 @@ public record Fence(String address, String user, Protocol protocol) {
      * @param system the path of the server's own resource, as in {@code /redfish/v1/Systems/1}
      */
     record Redfish(int port, String system, Trust trust) implements Protocol {
-      /** One whose certificate is not verified. */
+      /** A device whose certificate is not verified. */
       public Redfish(int port, String system) {
         this(port, system, new Trust.Any());
       }

@@ -17,7 +17,7 @@ public record Fencing(List<Fence> devices, boolean watchdog) {
     devices = List.copyOf(devices);
   }
 
-  /** The same with each device replaced. */
+  /** A copy with each device transformed. */
   public Fencing map(UnaryOperator<Fence> change) {
     return new Fencing(devices.stream().map(change).toList(), watchdog);
   }

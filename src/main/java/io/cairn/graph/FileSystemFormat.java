@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum FileSystemFormat {
   BTRFS,
   EXT4,
-  /** The only one that several nodes can have mounted at the same time. */
+  /** The only format that several nodes can mount at the same time. */
   GFS2,
   XFS;
 

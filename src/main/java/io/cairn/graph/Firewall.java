@@ -14,8 +14,8 @@ public record Firewall(List<FirewallPorts> open) {
   }
 
   /**
-   * The sources to which the file restricts that TCP port; empty where it does not. A range alone
-   * restricts nothing: {@code 1-65535 from NETWORK} is meant to open more.
+   * The sources to which the file restricts that TCP port; empty if it is unrestricted. A range
+   * alone restricts nothing: {@code 1-65535 from NETWORK} is meant to open more.
    */
   public List<Subnet> sources(int port) {
     List<FirewallPorts> rules = rules(port);

@@ -39,7 +39,7 @@ public record FirewallPorts(
     /** Has no ports. */
     VRRP;
 
-    /** As programs name it. */
+    /** The lower-case name that tools use. */
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -51,9 +51,9 @@ public record FirewallPorts(
   }
 
   /**
-   * A TCP port of a service: open to everybody, unless {@code firewall} names that port with {@code
-   * from} only. Then it is open to those sources, and to the nodes, whose health checks and HAProxy
-   * connect to it.
+   * The rule for a service's TCP port. It is open to everyone, unless all {@code firewall} rules
+   * for that port have a {@code from}. Then it is open to those sources, and to the nodes, whose
+   * health checks and HAProxy connect to it.
    */
   public static FirewallPorts toClients(String what, int port, Cluster cluster) {
     List<Subnet> clients = cluster.firewall().map(rules -> rules.sources(port)).orElse(List.of());
@@ -104,7 +104,7 @@ public record FirewallPorts(
         Stream.concat(from.stream(), Stream.of(Subnet.host(address))).distinct().toList());
   }
 
-  /** Reads {@link #RULE}; empty for anything else. */
+  /** Parses {@link #RULE}; empty if the text is invalid. */
   public static Optional<FirewallPorts> parse(String text) {
     Matcher matcher = TEXT.matcher(text);
     if (!matcher.matches()) {
@@ -130,12 +130,12 @@ public record FirewallPorts(
                 only.stream().toList()));
   }
 
-  /** Whether that port is one of them. */
+  /** Whether the rule covers that port. */
   public boolean includes(Transport carrier, int port) {
     return transport == carrier && first <= port && port <= last;
   }
 
-  /** As in {@code 7788} or {@code 6000-6010}. */
+  /** The port range, as in {@code 7788} or {@code 6000-6010}. */
   public String ports() {
     return first == last ? Integer.toString(first) : first + "-" + last;
   }

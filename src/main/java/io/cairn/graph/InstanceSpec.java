@@ -17,7 +17,7 @@ public record InstanceSpec(SequencedMap<String, Size> disks, Optional<String> fl
     disks = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(disks));
   }
 
-  /** The path that the file has for such a disk; on the node itself it has another one. */
+  /** The path of a data disk in the cluster file; the actual path on the node differs. */
   public static String path(String disk) {
     return "/dev/disk/by-id/virtio-" + disk;
   }

@@ -42,7 +42,7 @@ public final class KnownSizes {
     }
   }
 
-  /** By the file alone. */
+  /** The sizes that follow from the cluster file alone. */
   public static KnownSizes declared(Cluster cluster, NodeName node) {
     return new KnownSizes(cluster, node, _ -> Optional.empty());
   }

@@ -40,12 +40,12 @@ public sealed interface Layer {
   /** The stable identifier of its type, as in JSON output. */
   String type();
 
-  /** Its type as the manual spells it, for text that people read. */
+  /** The type name that the manual uses, for human-readable text. */
   default String typeName() {
     return this instanceof Address ? "vip" : type();
   }
 
-  /** The size that the file gives it; empty where it follows from something else. */
+  /** The declared size; empty if the size is derived. */
   default Optional<Size> fixedSize() {
     return Optional.empty();
   }
@@ -53,7 +53,7 @@ public sealed interface Layer {
   /**
    * A GPT partition of a disk, labelled with the layer's name.
    *
-   * @param size its size; all that is free where omitted
+   * @param size its size; all free space if omitted
    */
   record Partition(LayerName name, Below over, List<NodeName> declaredNodes, Optional<Size> size)
       implements Layer {
@@ -497,7 +497,7 @@ public sealed interface Layer {
       packages = List.copyOf(packages);
     }
 
-    /** The port at which it answers clients, where the file names one that is not on loopback. */
+    /** The client port from the readiness check; empty if there is none or it is on loopback. */
     public Optional<Integer> port() {
       return ready.flatMap(Readiness::endpoint).filter(at -> !at.isLoopback()).map(Endpoint::port);
     }
@@ -520,9 +520,9 @@ public sealed interface Layer {
 
   /** The hypervisor of a virtual machine. */
   enum Hypervisor {
-    /** QEMU with KVM, by libvirt. */
+    /** QEMU with KVM, managed by libvirt. */
     KVM,
-    /** Xen, by xl. */
+    /** Xen, managed by xl. */
     XEN;
 
     String word() {

@@ -2,16 +2,14 @@ package io.cairn.graph;
 
 import java.util.regex.Pattern;
 
-/**
- * The name of a layer; it is also the name of the thing on the node (resource, volume, container).
- */
+/** The name of a layer; also the name of its resource, volume or container on the node. */
 public record LayerName(String text) implements Comparable<LayerName> {
   /** A description of the syntax, for messages. */
   public static final String RULE = "a letter, then letters, digits, _ . or -, at most 48";
 
   private static final Pattern VALID = Pattern.compile("[A-Za-z][A-Za-z0-9_.-]{0,47}");
 
-  /** Refuses a text that is no such name; use {@link #isValid} to ask first. */
+  /** Rejects an invalid name; check with {@link #isValid} first. */
   public LayerName {
     if (!isValid(text)) {
       throw new IllegalArgumentException("'" + text + "' is not a valid name: " + RULE);

@@ -32,7 +32,7 @@ public enum Manual {
     return heading;
   }
 
-  /** The page alone. */
+  /** The path of the page, without the heading. */
   public String file() {
     return directory() + "/" + page;
   }

@@ -26,7 +26,7 @@ public final class Memoized {
     Key about = new Key(type, key);
     Object there = known.get(about);
     if (there == null) {
-      // not computeIfAbsent: the work may ask for more
+      // not computeIfAbsent: the supplier may call this method recursively
       there = work.get();
       known.put(about, there);
     }

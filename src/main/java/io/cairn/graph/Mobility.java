@@ -19,7 +19,7 @@ public sealed interface Mobility {
    */
   record Shared(Optional<Layer.Drbd> base) implements Mobility {}
 
-  /** The resource that the layer is, or is over. */
+  /** The DRBD resource that the layer is or depends on. */
   default Optional<Layer.Drbd> resource() {
     return switch (this) {
       case Fixed _ -> Optional.empty();

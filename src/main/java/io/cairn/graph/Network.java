@@ -21,7 +21,7 @@ public record Network(
     Optional<InterfaceName> bridge,
     Optional<IpAddress> gateway,
     Optional<IpAddress> ping) {
-  /** One in which the gateway is pinged, if it has one. */
+  /** A network whose ping target is its gateway, if it has one. */
   public Network(
       NetworkName name,
       Subnet subnet,

@@ -27,12 +27,12 @@ public record Node(
     this(name, ssh, address, Fencing.NONE, Optional.empty());
   }
 
-  /** The same with each of its fence devices replaced. */
+  /** A copy with each fence device transformed. */
   public Node withFenceDevices(UnaryOperator<Fence> change) {
     return new Node(name, ssh, address, fencing.map(change), machine);
   }
 
-  /** Every address of it that the file names. */
+  /** All declared addresses of the node. */
   public List<IpAddress> addresses() {
     return Stream.concat(address.stream(), ssh.address().stream()).distinct().toList();
   }

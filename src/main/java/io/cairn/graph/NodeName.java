@@ -13,15 +13,15 @@ public record NodeName(String text) implements Comparable<NodeName> {
   private static final String LABEL = "[A-Za-z0-9][A-Za-z0-9-]{0,62}";
 
   /**
-   * As a regular expression, for Java and JSON Schema. Linux takes 64 characters (HOST_NAME_MAX);
-   * the last part of a domain begins with a letter, so that an address is no name.
+   * The syntax as a regular expression, for Java and JSON Schema. Linux allows 64 characters
+   * (HOST_NAME_MAX); the last label of a domain begins with a letter, which excludes IP addresses.
    */
   public static final String REGEX =
       "(?![A-Za-z0-9.-]{65})" + LABEL + "(?:(?:\\." + LABEL + ")*\\.[A-Za-z][A-Za-z0-9-]{0,62})?";
 
   private static final Pattern VALID = Pattern.compile(REGEX);
 
-  /** Refuses a text that is no such name; use {@link #isValid} to ask first. */
+  /** Rejects an invalid name; check with {@link #isValid} first. */
   public NodeName {
     if (!isValid(text)) {
       throw new IllegalArgumentException("'" + text + "' is not a valid name: " + RULE);

@@ -18,12 +18,12 @@ public record PerPeer<T extends Comparable<T>>(T usual, Map<NodeName, T> toward)
     toward = Collections.unmodifiableMap(new TreeMap<>(toward));
   }
 
-  /** The same on every connection. */
+  /** An option with the same value on every connection. */
   public static <T extends Comparable<T>> PerPeer<T> all(T value) {
     return new PerPeer<>(value, Map.of());
   }
 
-  /** That of the connection between these two; the weaker where the file names both. */
+  /** The value between these two nodes; the weaker one if both have an override. */
   public T between(NodeName one, NodeName other) {
     return Stream.of(one, other)
         .flatMap(node -> Optional.ofNullable(toward.get(node)).stream())
@@ -31,14 +31,14 @@ public record PerPeer<T extends Comparable<T>>(T usual, Map<NodeName, T> toward)
         .orElse(usual);
   }
 
-  /** The weakest of them. */
+  /** The weakest value of any connection. */
   public T weakest() {
     return Stream.concat(Stream.of(usual), toward.values().stream())
         .min(Comparator.naturalOrder())
         .orElse(usual);
   }
 
-  /** The same for these nodes alone. */
+  /** A copy with only the overrides of these nodes. */
   public PerPeer<T> among(Iterable<NodeName> nodes) {
     Map<NodeName, T> kept = new TreeMap<>();
     nodes.forEach(

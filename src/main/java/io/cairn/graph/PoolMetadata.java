@@ -9,7 +9,7 @@ public final class PoolMetadata {
    */
   public static final Size LEAST_THIN = Size.mebibytes(2);
 
-  /** The largest that the kernel and the tools can use (lvmthin(7): cropped to 15.81 GiB). */
+  /** The largest metadata that the kernel and the tools can use (lvmthin(7): 15.81 GiB). */
   public static final Size MOST_THIN = Size.parse("15.81G").orElseThrow();
 
   /** The limits of a thin pool's chunk size (lvmthin(7), Chunk size). */
@@ -20,7 +20,9 @@ public final class PoolMetadata {
   /** Smaller cache metadata has no space for a transaction (lvmcache(7)). */
   public static final Size LEAST_CACHE = Size.mebibytes(8);
 
-  /** LVM takes larger chunks rather than more metadata than that (lvmthin(7), lib/config). */
+  /**
+   * LVM increases the chunk size rather than exceed this metadata size (lvmthin(7), lib/config).
+   */
   private static final Size AIMED_AT = Size.mebibytes(128);
 
   /** The metadata per unshared chunk; LVM sizes the metadata by the same rule. */
@@ -28,7 +30,7 @@ public final class PoolMetadata {
 
   private PoolMetadata() {}
 
-  // lib/metadata/cache_manip.c of LVM 2.03: chunks of 64 KiB, and no more of them than that
+  // lib/metadata/cache_manip.c of LVM 2.03: the default chunk size and the maximum chunk count
   private static final long CACHE_CHUNK = 64L << 10;
   private static final long MOST_CACHE_CHUNKS = 1_000_000;
 
@@ -76,7 +78,7 @@ public final class PoolMetadata {
     return new Size(Math.max(1, steps) * LEAST_CHUNK.bytes());
   }
 
-  /** The chunk where none is given: 64 KiB, doubled until the metadata is at most 128 MiB. */
+  /** The default chunk size: 64 KiB, doubled until the metadata is at most 128 MiB. */
   public static Size chunkOf(Size data) {
     Size chunk = LEAST_CHUNK;
     while (chunk.compareTo(MOST_CHUNK) < 0 && ofThinPool(data, chunk).compareTo(AIMED_AT) > 0) {

@@ -6,16 +6,18 @@ import java.util.Locale;
 
 /** The RAID levels that Cairn creates (md(4)); all have redundancy. */
 public enum RaidLevel {
-  /** Every member holds everything. */
+  /** A mirror: every member holds all data. */
   RAID1(2),
   /**
    * Every block on two members. md also accepts two members, but that is a raid1 in another layout,
    * and treated here as a mistake.
    */
   RAID10(3),
-  /** One member's worth of parity. md also takes two members, on its way from another level. */
+  /**
+   * One member's worth of parity. md also accepts two members, for a reshape from another level.
+   */
   RAID5(3),
-  /** Two members' worth of parity; mdadm takes no fewer. */
+  /** Two members' worth of parity; mdadm requires at least four members. */
   RAID6(4);
 
   private final int leastMembers;
@@ -24,7 +26,7 @@ public enum RaidLevel {
     this.leastMembers = leastMembers;
   }
 
-  /** How many members it needs. */
+  /** The minimum number of members. */
   public int leastMembers() {
     return leastMembers;
   }

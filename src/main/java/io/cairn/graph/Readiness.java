@@ -7,19 +7,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The readiness check of a service, container or VM: the keys {@code ready} and {@code
- * ready-timeout}.
+ * The readiness check of a service, container or VM: the keys {@code ready} and
+ * {@code ready-timeout}.
  *
  * @param text a port number, a URL or a shell command
- * @param timeout how long it may give no answer before it counts as failed
+ * @param timeout how long the check may fail before the layer counts as failed
  */
 public record Readiness(String text, Duration timeout) {
-  /** Where the file has no {@code ready-timeout}. */
+  /** The default of {@code ready-timeout}. */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
   private static final Pattern TIMEOUT = Pattern.compile("([1-9][0-9]{0,3})(s|m|min|h)");
 
-  /** One check may take this long. */
+  /** The minimum timeout: a single check may take this long. */
   private static final Duration SHORTEST = Duration.ofSeconds(10);
 
   private static final Duration LONGEST = Duration.ofHours(1);
@@ -29,7 +29,7 @@ public record Readiness(String text, Duration timeout) {
     return !Endpoint.looksLikeUrl(text) || Endpoint.parse(text).isPresent();
   }
 
-  /** Reads a duration from {@code 10s} to {@code 1h}; empty for anything else. */
+  /** Parses a duration from {@code 10s} to {@code 1h}; empty for anything else. */
   public static Optional<Duration> parseTimeout(String text) {
     Matcher matcher = TIMEOUT.matcher(text);
     if (!matcher.matches()) {

@@ -41,7 +41,7 @@ public record SftpRepository(String user, String host, Optional<Integer> port, S
     return "sftp:" + user + (isIpv6() ? "ipv6" : host) + ":" + path;
   }
 
-  /** What ssh(1) and sftp(1) need beside the host of {@link #location} (ssh_config(5)). */
+  /** The ssh(1) and sftp(1) options that complement {@link #location} (ssh_config(5)). */
   String sshOptions() {
     String name = isIpv6() ? "-o HostName=" + host : "";
     return (name + port.map(number -> " -o Port=" + number).orElse("")).strip();

@@ -17,7 +17,7 @@ public final class Sha256 {
     }
   }
 
-  /** As sha256sum(1) prints it. */
+  /** The digest in hexadecimal, as sha256sum(1) prints it. */
   public static String hex(String text) {
     return HexFormat.of().formatHex(bytes(text));
   }

@@ -12,7 +12,10 @@ import java.util.Optional;
  * @param keep the number to keep; older ones of the same period are deleted
  */
 public record SnapshotSchedule(Period period, int keep) {
-  /** LVM writes all metadata of a group at every change: each snapshot makes them larger. */
+  /**
+   * The retention limit: LVM rewrites a group's metadata at every change, and each snapshot
+   * enlarges it.
+   */
   public static final int MOST_KEPT = 100;
 
   public SnapshotSchedule {
@@ -50,7 +53,7 @@ public record SnapshotSchedule(Period period, int keep) {
       this.length = length;
     }
 
-    /** As the cluster file says it. */
+    /** The keyword in the cluster file. */
     public String word() {
       return word;
     }
@@ -59,12 +62,12 @@ public record SnapshotSchedule(Period period, int keep) {
       return length;
     }
 
-    /** All words, the shortest period first. */
+    /** All keywords, shortest period first. */
     public static List<String> words() {
       return Arrays.stream(values()).map(Period::word).toList();
     }
 
-    /** The period of that word. */
+    /** The period with that keyword. */
     public static Optional<Period> of(String word) {
       return Arrays.stream(values()).filter(each -> each.word.equals(word)).findFirst();
     }

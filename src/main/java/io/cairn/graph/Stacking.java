@@ -89,7 +89,7 @@ record Stacking(
     return disks.getOrDefault(node, new LinkedHashMap<>());
   }
 
-  /** Bottom up. */
+  /** The dependency order, bottom up. */
   Comparator<LayerName> order() {
     return Comparator.comparing(name -> found(places, name));
   }

@@ -42,15 +42,15 @@ public record VgLayout(Extents total, SequencedMap<LayerName, Part> parts, Exten
     }
   }
 
-  /** Divides so much among the volumes and thin pools; other layers take nothing of a group. */
+  /** Allocates the extents to the volumes and thin pools; other layers use no space in a group. */
   public static VgLayout of(Extents total, Collection<Layer> declared) {
     Extents fixed = sum(divided(Extents.NONE, declared));
     Extents spare = Extents.NONE;
     while (true) {
       SequencedMap<LayerName, Part> parts = divided(total.without(fixed).without(spare), declared);
       Extents needed = largestMetadata(parts);
-      // what a percentage is depends on the spare, and the spare on the metadata of percentages; it
-      // only ever grows, and is bounded by the largest metadata that there can be
+      // percentages depend on the spare, and the spare on their metadata; the loop ends because the
+      // spare only grows, and is bounded by the maximum metadata size
       if (needed.compareTo(spare) <= 0) {
         return new VgLayout(total, parts, spare);
       }
@@ -111,7 +111,7 @@ public record VgLayout(Extents total, SequencedMap<LayerName, Part> parts, Exten
           case VolumeSize.Absolute _ -> size;
           case VolumeSize.Share _ -> size.without(metadata);
         };
-    // a percentage of nothing is nothing, also without metadata
+    // a pool without data needs no metadata
     boolean isNothing = size.equals(Extents.NONE);
     return new Part(data, isNothing ? Extents.NONE : metadata, Extents.NONE, Extents.NONE);
   }

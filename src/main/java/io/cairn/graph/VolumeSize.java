@@ -37,7 +37,7 @@ public sealed interface VolumeSize {
     }
   }
 
-  /** Reads {@link #RULE}; empty for anything else. */
+  /** Parses {@link #RULE}; empty if the text is invalid. */
   static Optional<VolumeSize> parse(String text) {
     return Percent.parse(text)
         .<VolumeSize>map(Share::new)

@@ -30,7 +30,7 @@ public final class NameEdit {
     this.to = to.text();
   }
 
-  /** The text with the new name; empty where the text has no such layer. */
+  /** The text with the new name; empty if it has no such layer. */
   public static Optional<String> edit(String text, LayerName from, LayerName to) {
     Problems problems = new Problems("", text);
     return new YamlDocument(text, problems)

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** An edit that changes one size in a cluster file, and preserves comments, order and alignment. */
 public final class SizeEdit {
-  // a key and a plain or quoted word, as one line of YAML has them; a unit may stand apart
+  // a key and a plain or quoted value on one line; a space may precede the unit
   private static final Pattern SIZE =
       Pattern.compile(
           "([^\\s:]+\\s*:\\s*)(\"[^\"\\n]*\"|'[^'\\n]*'|[^\\s,}#'\"]+(?: +[A-Za-z%][^\\s,}#'\"]*)?)");
@@ -46,7 +46,7 @@ public final class SizeEdit {
             });
   }
 
-  /** Where the spot begins in the text. */
+  /** The offset of the span in the text. */
   static int offset(String text, SourceSpan spot) {
     return offset(text, spot.line(), spot.column());
   }

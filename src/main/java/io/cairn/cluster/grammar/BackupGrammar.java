@@ -100,7 +100,7 @@ public final class BackupGrammar {
         "false");
   }
 
-  /** The same key for a file system. */
+  /** The key that excludes a file system from the weekly restore test. */
   static Key trialOfFiles() {
     return Key.optional(
         "try-backup",

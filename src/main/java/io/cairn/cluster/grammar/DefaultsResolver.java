@@ -46,8 +46,8 @@ final class DefaultsResolver {
   }
 
   /**
-   * The file with its only network as that of each DRBD resource that lacks a node's address, if
-   * all its nodes have a private address in it: what DRBD sends is not encrypted.
+   * Assigns the file's only network to each DRBD resource that lacks a node's address, provided
+   * that all its nodes have a private address in it: DRBD traffic is not encrypted.
    */
   static Fields onlyNetwork(Draft draft) {
     if (draft.networkNames().size() != 1 || draft.networks().isEmpty()) {
@@ -86,8 +86,8 @@ final class DefaultsResolver {
   }
 
   /**
-   * The node with its SSH address for replication, too, where that is a private one: what DRBD
-   * sends is not encrypted.
+   * Uses the node's SSH address for replication too, if it is private: DRBD traffic is not
+   * encrypted.
    */
   private static Fields peer(Fields node) {
     Optional<Word> ssh = node.word("ssh");
@@ -101,7 +101,7 @@ final class DefaultsResolver {
         : node;
   }
 
-  /** Its address with the prefix length of its network. */
+  /** Completes the layer's address with the prefix length of its network. */
   private Fields container(Fields layer) {
     Optional<Word> address = layer.word("address").filter(word -> !word.text().contains("/"));
     if (address.isEmpty() || !HAVE_ADDRESSES.contains(Draft.type(layer).offers())) {

@@ -47,7 +47,7 @@ public record Draft(
         names(file, "layers"));
   }
 
-  /** Whether the names of that part are all known: its own mapping could be read. */
+  /** Whether all names in that section are known, because its mapping was readable. */
   public boolean knows(String part) {
     return !file.broken().contains(part);
   }
@@ -76,7 +76,7 @@ public record Draft(
         .findFirst();
   }
 
-  /** The addresses by which the node may be known: its own, then that of SSH. */
+  /** The node's addresses: its replication address, then its SSH address. */
   public List<IpAddress> addresses(String node) {
     Optional<Value.Fields> fields = Optional.ofNullable(nodes.get(node));
     Optional<IpAddress> own = fields.flatMap(f -> f.word("address")).flatMap(Draft::address);
@@ -119,7 +119,7 @@ public record Draft(
     };
   }
 
-  /** The words of such a value that hold for that node. */
+  /** The words of such a value that apply to that node. */
   public static List<Value.Word> words(Value value, String node) {
     return switch (value) {
       case Value.Word _, Value.Words _, Value.Several _ -> words(value);

@@ -85,7 +85,7 @@ public record DraftStack(
     return upper.getOrDefault(layer, List.of());
   }
 
-  /** The nodes of the layer; empty where an error hides them. */
+  /** The nodes of the layer; empty if an error leaves them unknown. */
   public Optional<List<String>> nodesOf(String layer) {
     return Optional.ofNullable(nodes.get(layer));
   }

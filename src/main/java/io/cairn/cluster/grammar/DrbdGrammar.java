@@ -163,7 +163,7 @@ public final class DrbdGrammar {
         : DrbdOptions.ResyncSnapshot.NEVER;
   }
 
-  /** One word for all connections, or one for those of each named node. */
+  /** Reads one value for all connections, or one for the connections of each named node. */
   private static <T extends Comparable<T>> PerPeer<T> perPeer(
       Value.Fields layer, String key, PerPeer<T> usual, Function<String, T> read) {
     return switch (layer.value(key).orElse(null)) {

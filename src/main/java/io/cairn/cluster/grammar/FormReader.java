@@ -255,7 +255,7 @@ public final class FormReader {
                   SourceSpan.of(none), List.of(new Value.Word(SourceSpan.of(none), "true"))));
       case SequenceNode sequence ->
           list(sequence, wanted, item -> words.text(item, rule, place), place);
-      // their commas are a part of the value
+      // commas are part of these values
       case ScalarNode _ when rule == TextRule.SCHEDULE || rule == TextRule.HOST_KEY ->
           words.text(node, rule, place).map(word -> new Value.Words(word.at(), List.of(word)));
       case ScalarNode _ -> words.texts(node, rule, place);

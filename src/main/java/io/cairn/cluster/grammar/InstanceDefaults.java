@@ -24,7 +24,7 @@ import java.util.Set;
  * exist, they get addresses in file order, as lab VMs do.
  */
 public final class InstanceDefaults {
-  /** Clouds keep the first few for themselves: gateway, DHCP. */
+  /** Clouds reserve the first few addresses for the gateway and DHCP. */
   private static final int FIRST_HOST = 11;
 
   private final Fields file;

@@ -19,12 +19,12 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 
 /** The reader of scalar values. */
 public final class ScalarReader {
-  /** YAML 1.1 has all of them, and so have many programs that still read it. */
+  /** The booleans of YAML 1.1, which many programs still use. */
   private static final String TRUE = "[Tt]rue|TRUE|[Yy]es|YES|[Oo]n|ON";
 
   public static final String FALSE = "[Ff]alse|FALSE|[Nn]o|NO|[Oo]ff|OFF";
 
-  /** As a regular expression, for Java and JSON Schema. */
+  /** Any boolean, as a regular expression for Java and JSON Schema. */
   public static final String FLAG = TRUE + "|" + FALSE;
 
   private final Problems problems;

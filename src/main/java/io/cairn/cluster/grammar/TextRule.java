@@ -295,7 +295,7 @@ public enum TextRule {
     static final String LENGTH = "(?:[0-9]{1,3}|" + BYTE + "(?:\\." + BYTE + "){3})";
   }
 
-  /** No name, path or address is longer; it also bounds what a pattern has to look at. */
+  /** The maximum length of a name, path or address; it also bounds the input of the patterns. */
   static final int LONGEST = 200;
 
   private static final int LONGEST_COMMAND = 4000;
@@ -347,7 +347,7 @@ public enum TextRule {
     return this == COMMAND || this == READY || this == HOST_KEY ? LONGEST_COMMAND : LONGEST;
   }
 
-  /** A name that follows it. */
+  /** An example name that follows the rule. */
   String example() {
     return switch (this) {
       case NODE_NAME -> "node1";

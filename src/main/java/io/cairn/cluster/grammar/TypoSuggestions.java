@@ -25,7 +25,7 @@ final class TypoSuggestions {
 
   private static final BigDecimal LEAST_BYTES = BigDecimal.valueOf(1 << 22);
 
-  /** The types of units beside services (systemd.unit(5)). */
+  /** The unit types other than services (systemd.unit(5)). */
   static final String OTHER_UNITS =
       "socket|timer|path|target|mount|automount|swap|device|slice|scope";
 

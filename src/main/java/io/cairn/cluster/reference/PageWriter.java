@@ -67,7 +67,7 @@ final class PageWriter {
     return table.toString();
   }
 
-  /** The keys of the mappings in it. */
+  /** The tables of keys for the form's nested mappings. */
   private static String nested(Form form) {
     return form.keys().stream()
         .flatMap(

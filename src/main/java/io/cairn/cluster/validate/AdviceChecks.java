@@ -221,7 +221,10 @@ final class AdviceChecks {
         .sum();
   }
 
-  /** As the lab names a disk: the last part of its path without {@code virtio-}, whole. */
+  /**
+   * The lab's name for a disk: the last part of its path, without {@code virtio-} and any partition
+   * suffix.
+   */
   private static String labName(Value.Word disk) {
     return disk.text()
         .replaceFirst(".*/", "")

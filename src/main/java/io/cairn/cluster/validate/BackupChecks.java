@@ -23,7 +23,7 @@ record BackupChecks(Draft draft, DraftStack stack, Problems problems) {
     draft.file().fields("backup").ifPresent(this::check);
   }
 
-  /** For a file without errors. */
+  /** Reports the warnings; only for a file without errors. */
   void advise(Value.Fields backup) {
     stack.bottomUp().stream()
         .filter(

@@ -16,20 +16,20 @@ final class BaseDisks {
   private final String node;
   private final Map<String, Set<String>> byLayer = new HashMap<>();
 
-  /** For one node. */
+  /** Computes the disks for one node. */
   BaseDisks(Draft draft, DraftStack stack, String node) {
     this.node = node;
     stack.bottomUpOn(node).forEach(layer -> byLayer.put(layer, below(draft.layer(layer))));
   }
 
-  /** The whole disks below that. */
+  /** The whole disks below that entry of {@code over}. */
   Set<String> of(Value.Word over) {
     return Draft.isDisk(over)
         ? Set.of(DiskChecks.wholeDisk(over.text()))
         : byLayer.getOrDefault(over.text(), Set.of());
   }
 
-  /** The whole disks below all of that. */
+  /** The whole disks below those entries of {@code over}. */
   Set<String> of(List<Value.Word> grounds) {
     return grounds.stream()
         .flatMap(over -> of(over).stream())

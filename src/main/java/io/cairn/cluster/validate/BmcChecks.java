@@ -42,8 +42,8 @@ final class BmcChecks {
   }
 
   /**
-   * The node that was given that device before. A Redfish service may have several systems, but
-   * IPMI reaches whichever server its BMC belongs to.
+   * The earlier node with the same fence device, if any. A Redfish service may have several
+   * systems, but IPMI reaches whichever server its BMC belongs to.
    */
   private static Optional<String> claim(
       String name, String device, String vm, Map<String, String> known) {
@@ -71,7 +71,7 @@ final class BmcChecks {
         .findFirst();
   }
 
-  /** One hypervisor fences several VMs. */
+  /** The VM that the device fences, since one hypervisor fences several. */
   private static String vm(Value.Fields fence) {
     return fence.word("domain").or(() -> fence.word("vm")).map(Value.Word::text).orElse("");
   }

@@ -25,9 +25,7 @@ final class DiskChecks {
   }
 
   private record Use(String layer, ProvidedKind offer, Value.Word over) {
-    /**
-     * Of a partition by udev's naming: the link {@code virtio-x-part1} belongs to {@code virtio-x}.
-     */
+    /** The whole disk, by udev's naming: {@code virtio-x-part1} belongs to {@code virtio-x}. */
     String wholeDisk() {
       return DiskChecks.wholeDisk(over.text());
     }
@@ -73,7 +71,7 @@ final class DiskChecks {
     }
   }
 
-  /** Against the earlier uses of the same disk and of its partitions. */
+  /** Checks the use against earlier uses of the same disk and of its partitions. */
   private void alone(Use use, List<Use> earlier) {
     earlier.stream()
         // a duplicate within one list is reported by the list's reader

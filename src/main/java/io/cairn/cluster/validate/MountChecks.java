@@ -19,7 +19,7 @@ import java.util.TreeSet;
 
 /** The checks of mount points: no system directories, duplicates or nesting. */
 final class MountChecks {
-  /** A file system there or anywhere below would hide what the system needs (hier(7)). */
+  /** A mount on or below these directories would hide system files (hier(7)). */
   private static final List<String> SYSTEM =
       List.of(
           "/bin",

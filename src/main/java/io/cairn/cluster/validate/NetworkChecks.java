@@ -105,7 +105,7 @@ final class NetworkChecks {
             .saw("'" + bridge.text() + "', which is " + by, "an unused name, as in br0"));
   }
 
-  /** Reports networks that no node, resource or container uses. */
+  /** The networks that no node, resource or container uses. */
   static List<String> unused(Draft draft) {
     return draft.networks().keySet().stream().filter(name -> !isUsed(draft, name)).toList();
   }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class SizeChecks {
   private static final long MIB = 1L << 20;
 
-  /** Partitions are aligned to it, as parted(8) and sfdisk(8) do by themselves. */
+  /** The default partition alignment of parted(8) and sfdisk(8). */
   private static final Size GRAIN = new Size(MIB);
 
   /** Less than a shell and an init system need. */
@@ -33,10 +33,10 @@ final class SizeChecks {
 
   private static final Size MOST_RATE = Size.mebibytes(4096);
 
-  /** mkfs.xfs(8) since 5.19 makes nothing smaller. */
+  /** The minimum size of mkfs.xfs(8) since 5.19. */
   private static final Size LEAST_XFS = Size.mebibytes(300);
 
-  /** mkfs.btrfs 6.2 makes nothing smaller on one device; it names this number. */
+  /** The minimum single-device size that mkfs.btrfs 6.2 reports. */
   private static final Size LEAST_BTRFS = new Size(114_294_784);
 
   /** An upper bound of DRBD's internal metadata on a disk of minimal size. */
@@ -117,7 +117,7 @@ final class SizeChecks {
                     "at least " + least + " for the file system '" + fileSystem + "' on it"));
   }
 
-  /** For all connections, or for those of each named node. */
+  /** The declared rates: one for all connections, or one for each named node. */
   private static Stream<Value.Word> rates(Value.Fields layer) {
     return layer.value("rate").orElse(null) instanceof Value.Fields byNode
         ? byNode.byKey().keySet().stream().flatMap(node -> byNode.word(node).stream())

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 
 /** The checks that every layer is over a compatible layer or disk, on matching nodes. */
 final class StackChecks {
-  /** GPT has room for 36 UTF-16 units of a partition's name (UEFI 2.10, table 5-6). */
+  /** GPT allows 36 UTF-16 units in a partition name (UEFI 2.10, table 5-6). */
   private static final int LONGEST_LABEL = 36;
 
   private final Draft draft;
@@ -186,7 +186,7 @@ final class StackChecks {
     if (layer.value("over").orElse(null) instanceof Value.Fields byNode) {
       eachNodeHasItsOwn(layer, byNode);
     }
-    // clients reach it over the network
+    // GlusterFS clients reach the volume over the network
     List<String> nodes = layer.omits("clients") ? stack.nodesOf(name).orElse(List.of()) : List.of();
     for (String node : nodes) {
       Draft.over(layer, node).stream()

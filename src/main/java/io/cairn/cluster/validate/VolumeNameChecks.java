@@ -16,13 +16,13 @@ import java.util.stream.IntStream;
 /** The checks that md and LVM accept the names of arrays, groups and volumes. */
 final class VolumeNameChecks {
   /**
-   * LVM refuses volumes whose names begin so (lib/misc/lvm-string.c; lvm(8) names the bare words).
+   * The name prefixes that LVM reserves (lib/misc/lvm-string.c; lvm(8) lists only the bare words).
    */
   private static final List<String> PREFIXES = List.of("snapshot", "pvmove");
 
   /**
    * A group's volumes are found at /dev/GROUP/VOLUME, so no group can have the name of something in
-   * /dev (lvm(8)). These are there on every Debian system, or as soon as a disk of the kind is.
+   * /dev (lvm(8)). These entries exist on every Debian system, or once it has such a device.
    */
   private static final Set<String> IN_DEV =
       Set.of(
@@ -87,7 +87,7 @@ final class VolumeNameChecks {
           "(?:[shv]d[a-z]+|xvd[a-z]+|nvme|sr|sg|tty|ttyS|loop|ram|dm-|md|drbd|nbd|vcs[au]?|hidraw|"
               + "watchdog|rtc|ptp|pps|i2c-|mmcblk|zram)[0-9]*(?:[np][0-9]+)*");
 
-  /** mdadm takes these for the number of an array (mdopen.c, create_mddev). */
+  /** mdadm interprets these names as an array's number (mdopen.c, create_mddev). */
   private static final Pattern MD_NUMBER = Pattern.compile("(?:md|md_d|d)[0-9]+");
 
   /**
@@ -230,7 +230,7 @@ final class VolumeNameChecks {
                         : Optional.empty());
   }
 
-  /** How long a name is in the device mapper, where a hyphen is written twice (lvm(8)). */
+  /** The name's length in the device mapper, which doubles hyphens (lvm(8)). */
   private static long escaped(String name) {
     return name.length() + name.chars().filter(c -> c == '-').count();
   }

@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
  * The text of a cluster file.
  *
  * @param text without a byte order mark
- * @param charset in what it was written: UTF-8, UTF-16, or Windows-1252 where it is neither
+ * @param charset its encoding: UTF-8, UTF-16, or otherwise Windows-1252
  */
 public record FileText(String text, Charset charset) {
-  /** In bytes; nearly twice what 1,000 nodes need with 50 layers on each. */
+  /** The maximum size in bytes: nearly twice that of 1,000 nodes with 50 layers each. */
   public static final int LARGEST = 1 << 22;
 
   /** A superset of Latin-1, and what old editors on Windows write. */
@@ -23,7 +23,10 @@ public record FileText(String text, Charset charset) {
 
   private static final char BYTE_ORDER_MARK = '\ufeff';
 
-  /** Reads it as YAML says (1.2, section 5.2): by the byte order mark, or by where zeros stand. */
+  /**
+   * Decodes the bytes, detecting the encoding by byte order mark or zero bytes (YAML 1.2, section
+   * 5.2).
+   */
   public static FileText of(byte[] bytes) {
     int first = bytes.length < 2 ? 0 : (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
     if (first == 0xfeff || (first != 0 && first >> 8 == 0)) {

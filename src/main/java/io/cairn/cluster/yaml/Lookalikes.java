@@ -22,7 +22,7 @@ final class Lookalikes {
 
   private Lookalikes() {}
 
-  /** The first such character of a word; empty where it has none. */
+  /** The first such character of a word; empty if it has none. */
   static Optional<Found> in(String word) {
     for (int i = 0; i < word.length(); i++) {
       char c = word.charAt(i);

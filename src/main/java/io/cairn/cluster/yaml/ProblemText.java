@@ -15,7 +15,7 @@ import java.util.Locale;
  * </pre>
  */
 final class ProblemText {
-  /** Longer lines are cut around the place, so that the caret stays on the screen. */
+  /** Longer lines are cut around the problem, so that the caret stays on the screen. */
   private static final int WINDOW = 100;
 
   private ProblemText() {}
@@ -38,7 +38,7 @@ final class ProblemText {
     return text.toString();
   }
 
-  /** The line with its number, and carets below the place; no line break at the end. */
+  /** The numbered source line with carets below the problem, without a final newline. */
   static String excerpt(Problem problem) {
     String number = Integer.toString(problem.position().line());
     int[] line = problem.sourceLine().codePoints().toArray();

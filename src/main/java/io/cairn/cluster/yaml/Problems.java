@@ -39,7 +39,6 @@ public final class Problems {
     return new Problem(code, position(spot), line(spot), spot.width(), "", "", "", "");
   }
 
-  /** Adds a problem. */
   public void add(Problem problem) {
     if (places.add(List.of(problem.code(), problem.position(), problem.wanted()))
         && found.size() < MOST) {

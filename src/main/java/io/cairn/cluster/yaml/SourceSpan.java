@@ -36,7 +36,7 @@ public record SourceSpan(int line, int column, int width) {
     return new SourceSpan(mark.getLine() + 1, mark.getColumn() + 1, 1);
   }
 
-  /** The character at the mark, where there is one. */
+  /** The character at the mark, or the start of the text without a mark. */
   static SourceSpan at(Optional<Mark> mark) {
     return mark.map(SourceSpan::at).orElse(START);
   }

@@ -55,12 +55,12 @@ public sealed interface Value {
       return value(key).map(value -> (Fields) value);
     }
 
-    /** The mappings at that key; none where it is left out. */
+    /** The mappings at that key; empty if it is omitted. */
     public List<Fields> several(String key) {
       return value(key).map(value -> ((Several) value).all()).orElse(List.of());
     }
 
-    /** Whatever is at that key. */
+    /** The value at that key. */
     public Optional<Value> value(String key) {
       return Optional.ofNullable(byKey.get(key)).map(Field::value);
     }

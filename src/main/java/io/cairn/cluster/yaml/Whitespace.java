@@ -11,7 +11,7 @@ package io.cairn.cluster.yaml;
 public final class Whitespace {
   private Whitespace() {}
 
-  /** The text with a space for each of them; a tab that indents something stays one. */
+  /** Replaces each such character with a space, except for tabs in indentation. */
   public static String plain(String text) {
     StringBuilder plain = new StringBuilder(text);
     int line = 0;

@@ -71,7 +71,7 @@ public final class YamlDocument {
     return LoadSettings.builder()
         .setSchema(new CoreSchema())
         .setAllowNonScalarKeys(true)
-        .setMaxAliasesForCollections(Integer.MAX_VALUE) // Expansion bounds them
+        .setMaxAliasesForCollections(Integer.MAX_VALUE) // AliasExpansion bounds them
         .setCodePointLimit(LARGEST)
         .build();
   }
@@ -220,7 +220,7 @@ public final class YamlDocument {
     return Optional.empty();
   }
 
-  /** A line of prose before the first key, which is where the scanner stumbles. */
+  /** A line of prose before the first key, which makes the scanner fail there. */
   private Optional<Problem> title(SourceSpan stumbled) {
     List<String> lines = text.lines().limit(stumbled.line() - 1).toList();
     List<String> content =

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * The address and protocol of a readiness check, from a port number or a URL.
  *
  * @param isGuessed whether the protocol was inferred from a bare port number
- * @param host a name or an address, IPv6 without brackets; empty for wherever the layer listens
+ * @param host a name or an address, IPv6 without brackets; empty for the layer's own address
  * @param path with its query, for HTTP; {@code /} otherwise
  */
 public record Endpoint(
@@ -69,7 +69,7 @@ public record Endpoint(
     }
   }
 
-  /** Reads a port number, a host with a port, or a URL; empty for anything else. */
+  /** Parses a port number, a host with a port, or a URL; empty for anything else. */
   public static Optional<Endpoint> parse(String text) {
     if (text.matches("\\d{1,5}")) {
       int port = Integer.parseInt(text);

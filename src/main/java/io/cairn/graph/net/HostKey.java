@@ -22,7 +22,7 @@ public record HostKey(String type, String base64) {
 
   private static final Pattern LINE = Pattern.compile(REGEX);
 
-  /** Empty where the line has none, or one that is cut off. */
+  /** Parses a line; empty if it has no key, or a truncated one. */
   public static Optional<HostKey> parse(String line) {
     Matcher parts = LINE.matcher(line);
     return parts.matches()
@@ -30,7 +30,10 @@ public record HostKey(String type, String base64) {
         : Optional.empty();
   }
 
-  /** Its type and one or two more strings, each after its length (RFC 4253, 6.6; 5656; 8709). */
+  /**
+   * Whether the key has its type and one or two more length-prefixed strings (RFC 4253, 6.6; 5656;
+   * 8709).
+   */
   private boolean isWhole() {
     ByteBuffer blob;
     try {
@@ -52,7 +55,7 @@ public record HostKey(String type, String base64) {
         && strings.getFirst().equals(type);
   }
 
-  /** As known_hosts has it after the host. */
+  /** The key as it follows the host name in known_hosts. */
   @Override
   public String toString() {
     return type + " " + base64;

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** A literal IPv4 or IPv6 address; never a name, so nothing is ever looked up. */
 public record IpAddress(InetAddress value) {
-  /** Reads a literal address; empty for anything else. */
+  /** Parses a literal address; empty for anything else. */
   public static Optional<IpAddress> parse(String text) {
     try {
       return Optional.of(new IpAddress(InetAddress.ofLiteral(text)));
@@ -15,7 +15,6 @@ public record IpAddress(InetAddress value) {
     }
   }
 
-  /** Whether this is an IPv4 address. */
   public boolean isIpv4() {
     return value instanceof Inet4Address;
   }

@@ -15,7 +15,7 @@ public record SshTarget(Optional<String> user, String host, Optional<Integer> po
       Pattern.compile(
           "(?:([A-Za-z_][A-Za-z0-9_.-]*)@)?([A-Za-z0-9][A-Za-z0-9_.-]*|\\[[0-9A-Fa-f:.]+\\])(?::(\\d{1,5}))?");
 
-  /** Reads {@link #RULE}; empty for anything else. */
+  /** Parses {@link #RULE}; empty if the text is invalid. */
   public static Optional<SshTarget> parse(String text) {
     Matcher matcher = TEXT.matcher(text);
     if (!matcher.matches()) {
@@ -29,7 +29,7 @@ public record SshTarget(Optional<String> user, String host, Optional<Integer> po
     return Optional.of(new SshTarget(Optional.ofNullable(matcher.group(1)), host, port));
   }
 
-  /** The host as an address, where it is one. */
+  /** The host, if it is an IP address. */
   public Optional<IpAddress> address() {
     return IpAddress.parse(host);
   }

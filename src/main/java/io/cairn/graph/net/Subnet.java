@@ -20,9 +20,7 @@ public record Subnet(IpAddress address, int prefix) {
     }
   }
 
-  /**
-   * Reads {@link #RULE}, and an IPv4 netmask in the place of the length; empty for anything else.
-   */
+  /** Parses {@link #RULE}, also with an IPv4 netmask as the prefix; empty for anything else. */
   public static Optional<Subnet> parse(String text) {
     int slash = text.indexOf('/');
     if (slash < 0) {
@@ -39,7 +37,7 @@ public record Subnet(IpAddress address, int prefix) {
                 .map(address -> new Subnet(address, bits)));
   }
 
-  /** The length that a netmask stands for: {@code 255.255.255.0} is 24; ones, then zeros. */
+  /** The prefix length of a contiguous netmask: {@code 255.255.255.0} is 24. */
   private static Optional<Integer> masked(String text) {
     return IpAddress.parse(text)
         .filter(IpAddress::isIpv4)
@@ -71,7 +69,7 @@ public record Subnet(IpAddress address, int prefix) {
     }
   }
 
-  /** That one address alone. */
+  /** The subnet that contains only that address. */
   public static Subnet host(IpAddress address) {
     return new Subnet(address, address.bits());
   }

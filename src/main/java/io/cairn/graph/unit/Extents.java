@@ -5,13 +5,12 @@ public record Extents(long count) implements Comparable<Extents> {
   /** The default extent size (vgcreate(8), {@code --physicalextentsize}). */
   public static final Size SIZE = Size.mebibytes(4);
 
-  /** Zero extents. */
   public static final Extents NONE = new Extents(0);
 
   /**
-   * Where the first extent of a physical volume begins, with LVM's metadata before it (lvm.conf(5),
-   * {@code devices/default_data_alignment}). On an array with stripes it is the next multiple of
-   * their width ({@code devices/md_chunk_alignment}).
+   * The offset of a physical volume's first extent, after LVM's metadata (lvm.conf(5),
+   * {@code devices/default_data_alignment}). On a striped array it is rounded up to a multiple of
+   * the stripe width ({@code devices/md_chunk_alignment}).
    */
   public static final Size DATA_START = Size.mebibytes(1);
 
@@ -22,12 +21,12 @@ public record Extents(long count) implements Comparable<Extents> {
     }
   }
 
-  /** As few as hold that size: LVM rounds the size of a volume up (lvcreate(8), {@code --size}). */
+  /** The size in extents, rounded up as LVM does for a volume (lvcreate(8), {@code --size}). */
   public static Extents holding(Size size) {
     return new Extents(Math.ceilDiv(size.bytes(), SIZE.bytes()));
   }
 
-  /** As many as fit in that size. */
+  /** The size in extents, rounded down. */
   public static Extents within(Size size) {
     return new Extents(size.bytes() / SIZE.bytes());
   }
@@ -37,7 +36,7 @@ public record Extents(long count) implements Comparable<Extents> {
     return within(new Size(Math.max(0, device.bytes() - dataStart.bytes())));
   }
 
-  /** These and the others. */
+  /** The sum. */
   public Extents plus(Extents other) {
     return new Extents(Math.addExact(count, other.count));
   }
@@ -47,12 +46,11 @@ public record Extents(long count) implements Comparable<Extents> {
     return new Extents(Math.max(0, count - other.count));
   }
 
-  /** That part of them, rounded down. */
+  /** That percentage of the extents, rounded down. */
   public Extents part(Percent percent) {
     return new Extents(count / 100 * percent.value() + count % 100 * percent.value() / 100);
   }
 
-  /** Their size. */
   public Size size() {
     return new Size(Math.multiplyExact(count, SIZE.bytes()));
   }

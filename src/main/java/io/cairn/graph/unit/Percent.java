@@ -17,7 +17,7 @@ public record Percent(int value) implements Comparable<Percent> {
     }
   }
 
-  /** Reads {@link #RULE}; empty for anything else. */
+  /** Parses {@link #RULE}; empty if the text is invalid. */
   public static Optional<Percent> parse(String text) {
     var matcher = TEXT.matcher(text);
     return matcher.matches()
@@ -25,7 +25,7 @@ public record Percent(int value) implements Comparable<Percent> {
         : Optional.empty();
   }
 
-  /** That part of the size, rounded down to whole bytes. */
+  /** This percentage of the size, rounded down to whole bytes. */
   public Size of(Size whole) {
     long bytes = whole.bytes();
     return new Size(bytes / 100 * value + bytes % 100 * value / 100);

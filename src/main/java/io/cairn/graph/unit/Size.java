@@ -27,7 +27,7 @@ public record Size(long bytes) implements Comparable<Size> {
     }
   }
 
-  /** Reads {@link #RULE}; empty for anything else, also for a number without a unit. */
+  /** Parses {@link #RULE}; empty for anything else, including a number without a unit. */
   public static Optional<Size> parse(String text) {
     Matcher matcher = TEXT.matcher(text);
     if (!matcher.matches()) {
@@ -52,7 +52,7 @@ public record Size(long bytes) implements Comparable<Size> {
     return bytes / 512;
   }
 
-  /** For people: at most one decimal, with the largest unit that keeps it at or above one. */
+  /** The human-readable size: at most one decimal, in the largest unit that keeps it at least 1. */
   @Override
   public String toString() {
     return in(largestUnit());
