@@ -5,13 +5,11 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * A node, as far as Cairn can act on it: scripts go in, framed results come out. One script runs at
- * a time.
+ * A node that runs scripts, one at a time, and returns their framed results.
  *
- * <p>Real over SSH, replayed in tests, simulated with faults.
+ * <p>It is reached over SSH in production, and replayed or simulated with faults in tests.
  */
 public interface Host extends AutoCloseable {
-  /** Which node. */
   NodeName node();
 
   /**
@@ -31,8 +29,8 @@ public interface Host extends AutoCloseable {
   ScriptOutcome run(String script, String input, Consumer<String> progress);
 
   /**
-   * Runs a script that only reads, and ends the connection if the node says nothing for that long.
-   * {@code progress ''} counts as saying something.
+   * Runs a read-only script, and closes the connection if the node sends nothing for that long.
+   * {@code progress ''} counts as a keepalive.
    */
   default ScriptOutcome query(String script, Duration silence, Consumer<String> progress) {
     return run(script, "", progress);
@@ -46,7 +44,7 @@ public interface Host extends AutoCloseable {
   void renew();
 
   /**
-   * Ends the connection; what runs on the node runs to its end. The next script opens a new
+   * Closes the connection; a running script still completes. The next script opens a new
    * connection.
    */
   @Override

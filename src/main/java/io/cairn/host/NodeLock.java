@@ -29,8 +29,8 @@ public sealed interface NodeLock {
   record Changing(String holder) implements NodeLock {}
 
   /**
-   * A script that prints who holds the claim on its node and since when; nothing where nobody does,
-   * or where the connection that runs it does.
+   * A script that prints who holds the node lock and since when. It prints nothing if the lock is
+   * free, or held by the connection that runs the script.
    */
   static String question() {
     // a shared lock, held for a moment: it never waits, and a process that takes the exclusive lock

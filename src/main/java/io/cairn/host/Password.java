@@ -5,21 +5,21 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A password, byte by byte as it was typed. It is in memory alone, and no text shows it. */
+/** A password, as the bytes that were typed. It is kept only in memory, and never printed. */
 public final class Password {
   private final byte[] typed;
 
-  /** These bytes, without a line break. */
+  /** Wraps the bytes, which exclude the line break. */
   public Password(byte[] typed) {
     this.typed = typed.clone();
   }
 
-  /** As a line of input for a program that asks for it, and for nothing else. */
+  /** The password as an input line, only for a program that prompts for it. */
   public String asInput() {
     return new String(typed, StandardCharsets.UTF_8) + "\n";
   }
 
-  /** Writes it as a line. */
+  /** Writes the password, followed by a line break. */
   void writeTo(OutputStream out) throws IOException {
     byte[] line = Arrays.copyOf(typed, typed.length + 1);
     line[typed.length] = '\n';

@@ -16,17 +16,17 @@ final class ReadTimeout {
 
   private volatile long limitNanos = Long.MAX_VALUE;
 
-  /** From now on a read may wait that long. */
+  /** Sets the timeout for reads. */
   void set(Duration limit) {
     limitNanos = limit.toNanos();
   }
 
-  /** From now on a read may wait without limit. */
+  /** Disables the timeout. */
   void clear() {
     limitNanos = Long.MAX_VALUE;
   }
 
-  /** The same lines, under this timeout. */
+  /** Wraps the factory so that its channels have this timeout. */
   ShellChannel.Dial on(ShellChannel.Dial dial) {
     return () -> {
       Watched line = new Watched(dial.open());

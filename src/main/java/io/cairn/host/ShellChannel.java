@@ -22,7 +22,7 @@ public interface ShellChannel extends AutoCloseable {
   /** The error output after the channel broke; may be empty. */
   String lastWords();
 
-  /** Ends it. A script that runs goes on to its end. */
+  /** Closes the channel. A running script still completes. */
   @Override
   void close();
 }

@@ -54,7 +54,7 @@ final class SshChannel implements ShellChannel {
     try {
       process.getOutputStream().close();
     } catch (IOException _) {
-      // the other end is gone already
+      // the pipe is already closed
     }
     process.destroy();
   }

@@ -16,19 +16,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node over OpenSSH's own client: one connection stays open, a shell at its other end takes
- * script after script.
+ * A node reached through the OpenSSH client: one connection stays open, and a remote shell runs one
+ * script after another.
  *
- * <p>A script travels as a here-document into a private file, so nothing of it appears in an
- * argument list on the node. Its outputs go to files, its file descriptor 3 is the live line back
- * (progress). When the connection breaks, a script that runs goes on to its end, and the lock (see
- * {@link NodeLock}) stays held until then.
+ * <p>A script is sent as a here-document into a private file, so it never appears in an argument
+ * list on the node. Its output goes to files, and its file descriptor 3 carries live progress. If
+ * the connection breaks, a running script still completes, and the lock (see {@link NodeLock})
+ * stays held until then.
  */
 public final class SshHost implements Host {
   private static final String MARK = "\u0001CAIRN ";
   private static final String END = "CAIRN_SCRIPT_END_";
 
-  // pam_systemd waits 25 s for a logind that hangs, and the claim is waited for up to 13 s
+  // pam_systemd waits 25 s for a hung logind, and waiting for the node lock takes up to 13 s
   private static final Duration LOGIN = Duration.ofSeconds(60);
 
   private final ReadTimeout timeout = new ReadTimeout();
@@ -37,22 +37,22 @@ public final class SshHost implements Host {
   private final NodeLock claim;
   private @Nullable Connection connection;
 
-  /** A node that is connected to when first used, as root. */
+  /** A host that connects as root on first use. */
   public SshHost(NodeName node, SshOptions options, NodeLock claim) {
     this(node, () -> new SshChannel(argv(options)), claim);
   }
 
-  /** The same where the login may be another's, who becomes root by sudo(8). */
+  /** A host whose login user may need sudo(8) to become root. */
   public SshHost(NodeName node, SshOptions options, NodeLock claim, SudoPasswords passwords) {
     ShellChannel.Dial login = timeout.on(() -> new SshChannel(argv(options)));
-    // who it is where the cluster file does not say, ssh_config(5) decides
+    // if the cluster file names no user, ssh_config(5) decides, so it may not be root
     boolean isRoot = options.target().user().equals(Optional.of("root"));
     this.node = node;
     this.dial = isRoot ? login : new SudoLogin(node, login, passwords);
     this.claim = claim;
   }
 
-  /** A node that is reached in another way than by ssh: everything but the way is the same. */
+  /** A host with a transport other than ssh, and otherwise identical behaviour. */
   public SshHost(NodeName node, ShellChannel.Dial dial, NodeLock claim) {
     this.node = node;
     this.dial = timeout.on(dial);
@@ -115,7 +115,7 @@ public final class SshHost implements Host {
         connection = open;
       }
     } catch (IOException _) {
-      // the next script tries again, and tells
+      // the next script retries, and reports the error
     } finally {
       old.close();
     }
@@ -131,8 +131,7 @@ public final class SshHost implements Host {
   }
 
   private static List<String> argv(SshOptions options) {
-    // setsid: an interrupt typed at the terminal must reach Cairn, not the connections that it
-    // finishes its work over
+    // setsid: Ctrl-C must reach Cairn, but not the connections that it needs to finish its steps
     List<String> argv = new ArrayList<>(List.of("setsid", "ssh", "-T"));
     argv.addAll(List.of("-o", "BatchMode=yes", "-o", "ConnectTimeout=15"));
     argv.addAll(List.of("-o", "ServerAliveInterval=5", "-o", "ServerAliveCountMax=6"));
@@ -153,7 +152,9 @@ public final class SshHost implements Host {
     }
 
     /**
-     * @param claiming run when all that is missing is the claim
+     * Initializes the remote shell and takes the node lock.
+     *
+     * @param claiming called when the shell is only waiting for the lock
      */
     ScriptOutcome greet(NodeLock claim, Runnable claiming) throws IOException {
       String id = UUID.randomUUID().toString();
@@ -235,7 +236,7 @@ public final class SshHost implements Host {
       int standardErr = Integer.parseInt(words[4]);
       byte[] said = line.fromShell().readNBytes(standardOut + standardErr);
       if (said.length < standardOut + standardErr) {
-        // half an answer is none: what is missing must not be taken for absent
+        // discard a truncated reply: missing output must not be mistaken for an absent object
         return lost();
       }
       return new ScriptOutcome.Ended(

@@ -15,7 +15,7 @@ public record SshOptions(SshTarget target, List<String> arguments) {
     arguments = List.copyOf(arguments);
   }
 
-  /** As the cluster file and the administrator's own ssh_config say. */
+  /** The options from the cluster file; the administrator's ssh_config supplies the rest. */
   public static SshOptions of(Node node) {
     return new SshOptions(node.ssh(), List.of());
   }

@@ -24,16 +24,16 @@ import java.util.UUID;
 record SudoLogin(NodeName node, ShellChannel.Dial login, SudoPasswords passwords)
     implements ShellChannel.Dial {
   /**
-   * What the login's shell does. It reads all of this before it does any of it, so nothing is left
-   * over for sudo to read.
+   * The script for the login shell. The shell reads all of it before running any of it, so no input
+   * is left over for sudo.
    *
-   * <p>sudo's questions and complaints go to its standard error, with -S too. The two outputs
-   * change places for it and back for the shell: so both are read here, in their order, and what
-   * the shell has to say in the end stays where it was. Only the first three descriptors pass sudo
-   * (sudoers(5), closefrom).
+   * <p>sudo writes prompts and errors to standard error, even with -S. Standard output and error
+   * are swapped for sudo and swapped back for root's shell, so sudo's messages are read here in
+   * order, and the shell's errors stay on standard error. sudo passes on only the first three
+   * descriptors (sudoers(5), closefrom).
    *
-   * <p>sudo-rs, which Ubuntu has from 25.10 on, writes the question into brackets of its own
-   * (src/pam/converse.rs there). Neither ends it with a line break.
+   * <p>sudo-rs, the default since Ubuntu 25.10, wraps the prompt in its own brackets (its
+   * src/pam/converse.rs). Neither implementation ends the prompt with a line break.
    */
   private static String script(String word) {
     return """
@@ -58,7 +58,7 @@ record SudoLogin(NodeName node, ShellChannel.Dial login, SudoPasswords passwords
       line.toShell().flush();
       return rooted(line, word);
     } catch (IOException _) {
-      // it is broken, and its last words tell why
+      // the channel is broken; its error output gives the reason
       return line;
     }
   }
@@ -101,7 +101,7 @@ record SudoLogin(NodeName node, ShellChannel.Dial login, SudoPasswords passwords
         + (complaint.isEmpty() ? "" : ": " + complaint);
   }
 
-  /** The next line, or what is there of it once sudo's question is complete. */
+  /** Reads the next line, or a partial line that contains sudo's complete prompt. */
   private static Optional<String> hear(InputStream in, String question) throws IOException {
     ByteArrayOutputStream heard = new ByteArrayOutputStream();
     while (true) {

@@ -13,8 +13,9 @@ public interface SudoPasswords {
   /**
    * A password prompt of sudo.
    *
-   * @param user whose password it wants: that of the login, or root's where sudoers(5) says so
-   * @param refused what this login has answered before, in vain
+   * @param user the user whose password is requested: the login user, or root if sudoers(5)
+   *     requires it
+   * @param refused the passwords that were already rejected during this login
    */
   record Question(NodeName node, String user, List<Password> refused) {
     public Question {
@@ -22,6 +23,6 @@ public interface SudoPasswords {
     }
   }
 
-  /** The answer; empty where there is none, and the login ends. Nodes ask at the same time. */
+  /** The password; empty to abort the login. Called concurrently for several nodes. */
   Optional<Password> answer(Question question);
 }

@@ -1,7 +1,4 @@
-/**
- * The world: nodes over OpenSSH, local processes. Everything that is not a pure function enters
- * here.
- */
+/** Access to the nodes over OpenSSH, and to local processes. All side effects enter here. */
 @NullMarked
 package io.cairn.host;
 

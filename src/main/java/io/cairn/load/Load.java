@@ -14,23 +14,23 @@ import java.util.stream.Stream;
 
 /** A load generator that stresses a layer for a while, and parses the result. */
 public sealed interface Load {
-  /** How many programs, or connections, there are at a time. */
+  /** The number of concurrent jobs or connections. */
   int AT_ONCE = 4;
 
-  /** The program that does it, as its package is called, too. */
+  /** The name of the load generator, and of its package. */
   String tool();
 
-  /** Shell that runs it and prints what {@link #read} reads. */
+  /** The script that runs the tool and prints the output that {@link #read} parses. */
   String script(Duration time);
 
   /** Parses the result; empty if the program printed none. */
   List<Figures> read(String out);
 
   /**
-   * Files that are read and written. Each write counts when it is safe, for that is what databases
-   * and people wait for; the files are there before it begins.
+   * A file I/O load. Writes count only when they are durable, since that is the latency which
+   * databases and users see; the files are created beforehand.
    *
-   * @param folder where the file system is mounted
+   * @param folder the mount point of the file system
    */
   record Files(String folder) implements Load {
 
@@ -147,7 +147,7 @@ public sealed interface Load {
       double slowest,
       long errors) {}
 
-  /** Reads {@code 60s}, {@code 5m} or {@code 1h}; empty for anything else, and beyond a day. */
+  /** Parses {@code 60s}, {@code 5m} or {@code 1h}; empty if invalid or longer than a day. */
   static Optional<Duration> time(String text) {
     Matcher said = Pattern.compile("([1-9]\\d{0,4})([smh])").matcher(text);
     return said.matches()

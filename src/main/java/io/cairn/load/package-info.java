@@ -1,4 +1,4 @@
-/** Load on a layer, by the programs that people measure with: fio(1) and wrk(1). */
+/** Load tests of a layer, with fio(1) and wrk(1). */
 @NullMarked
 package io.cairn.load;
 

@@ -14,13 +14,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Steps in an order in which each comes after all it depends on.
+ * Steps in dependency order.
  *
- * @param steps in order; ties as the engines gave them
- * @param after ids of the steps that must have ended well before each step; only real dependencies
+ * @param steps in order; ties keep the order that the engines gave
+ * @param after the ids of the steps that must succeed before each step; only real dependencies
  */
 public record Plan(List<Step> steps, Map<String, Set<String>> after) {
-  /** Nothing to do. */
   public static final Plan EMPTY = new Plan(List.of(), Map.of());
 
   public Plan {
@@ -55,7 +54,7 @@ public record Plan(List<Step> steps, Map<String, Set<String>> after) {
     return new Plan(order(byId, after), after);
   }
 
-  /** This plan, then the other: none of its steps starts before all of these ended well. */
+  /** This plan followed by the next, whose steps start only after all of these have succeeded. */
   public Plan then(Plan next) {
     Map<String, Set<String>> both = new LinkedHashMap<>(after);
     Set<String> mine = new TreeSet<>();
@@ -72,7 +71,7 @@ public record Plan(List<Step> steps, Map<String, Set<String>> after) {
     return new Plan(all, both);
   }
 
-  /** The steps with these ids, in the same order, waiting for each other as before. */
+  /** The steps with these ids, with their order and mutual dependencies preserved. */
   Plan only(Set<String> ids) {
     Map<String, Set<String>> kept = new LinkedHashMap<>();
     List<Step> chosen = steps.stream().filter(step -> ids.contains(step.id())).toList();
@@ -84,7 +83,7 @@ public record Plan(List<Step> steps, Map<String, Set<String>> after) {
     return new Plan(chosen, kept);
   }
 
-  /** Always the first of those given that waits for nothing more. */
+  /** Sorts topologically, always taking the earliest given step whose dependencies are met. */
   private static List<Step> order(Map<String, Step> byId, Map<String, Set<String>> after) {
     List<Step> given = List.copyOf(byId.values());
     Map<String, List<Integer>> waiting = new HashMap<>();
@@ -118,12 +117,11 @@ public record Plan(List<Step> steps, Map<String, Set<String>> after) {
     return ordered;
   }
 
-  /** The ids of the steps that must have ended well before this one. */
+  /** The ids of the steps that must succeed before this one. */
   public Set<String> after(String stepId) {
     return after.getOrDefault(stepId, Set.of());
   }
 
-  /** Whether there is nothing to do. */
   public boolean isEmpty() {
     return steps.isEmpty();
   }

@@ -26,12 +26,11 @@ public final class Planner {
       findings = List.copyOf(findings);
     }
 
-    /** The plan. */
     public Plan plan() {
       return part.plan();
     }
 
-    /** Whether something stands in the way of applying it. */
+    /** Whether an error prevents applying the plan. */
     public boolean isRefused() {
       return findings.stream().anyMatch(finding -> finding.severity() == Severity.ERROR);
     }
@@ -55,7 +54,7 @@ public final class Planner {
     return new Result(selection, selection.of(Plan.of(steps), context.cluster()), findings);
   }
 
-  /** Everything that the engines find wrong, errors first. */
+  /** The findings of all engines, errors first. */
   public static List<Finding> findings(Context context) {
     UnansweredProbes unanswered = new UnansweredProbes(context);
     List<Finding> findings = new ArrayList<>(unanswered.findings());

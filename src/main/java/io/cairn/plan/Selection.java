@@ -25,7 +25,6 @@ import java.util.stream.Stream;
  * @param layers in the order in which they were named
  */
 public record Selection(Set<NodeName> nodes, Set<LayerName> layers) {
-  /** Everything. */
   public static final Selection ALL = new Selection(Set.of(), Set.of());
 
   public Selection {
@@ -33,17 +32,17 @@ public record Selection(Set<NodeName> nodes, Set<LayerName> layers) {
     layers = Collections.unmodifiableSet(new LinkedHashSet<>(layers));
   }
 
-  /** Whether nothing was named. */
+  /** Whether the selection is unrestricted. */
   public boolean isAll() {
     return nodes.isEmpty() && layers.isEmpty();
   }
 
-  /** Whether the node is meant. */
+  /** Whether the node is selected. */
   public boolean covers(NodeName node) {
     return nodes.isEmpty() || nodes.contains(node);
   }
 
-  /** Whether the layer is meant. */
+  /** Whether the layer is selected. */
   public boolean covers(LayerName layer) {
     return layers.isEmpty() || layers.contains(layer);
   }
@@ -58,10 +57,10 @@ public record Selection(Set<NodeName> nodes, Set<LayerName> layers) {
   }
 
   /**
-   * The named steps with all that they need, on whichever node, and with all that must follow.
+   * The selected steps, with their dependencies on any node and the steps that must follow them.
    *
-   * <p>What an interrupted run can leave behind is all that this can leave behind: every step comes
-   * with those it depends on.
+   * <p>Every step comes with its dependencies, so a partial plan can only leave a state that an
+   * interrupted run could also leave.
    */
   public PartialPlan of(Plan plan, Cluster cluster) {
     return isAll()

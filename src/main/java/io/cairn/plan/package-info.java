@@ -1,4 +1,4 @@
-/** The difference between declared and observed, as steps in order: the plan, a value. */
+/** The plan: an immutable, ordered list of steps from the observed to the declared state. */
 @NullMarked
 package io.cairn.plan;
 

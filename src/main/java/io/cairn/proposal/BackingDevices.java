@@ -27,7 +27,7 @@ record BackingDevices(SequencedMap<NodeName, List<String>> byServer) {
     return new BackingDevices(names);
   }
 
-  /** Both together. */
+  /** The devices of both, per server. */
   BackingDevices and(BackingDevices other) {
     SequencedMap<NodeName, List<String>> all = new LinkedHashMap<>();
     byServer.forEach(
@@ -45,7 +45,7 @@ record BackingDevices(SequencedMap<NodeName, List<String>> byServer) {
     return new BackingDevices(some);
   }
 
-  /** As the cluster file has it: once where it is the same on all. */
+  /** The value in cluster file syntax: a single value if it is the same on all servers. */
   @Override
   public String toString() {
     return byServer.values().stream().distinct().count() == 1

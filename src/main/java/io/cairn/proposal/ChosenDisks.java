@@ -15,7 +15,7 @@ import java.util.Map;
  * @param cache the SSDs that cache them if they are hard disks; otherwise none
  */
 record ChosenDisks(Map<NodeName, List<ServerDisk>> data, Map<NodeName, List<ServerDisk>> cache) {
-  /** A member of an array that is larger than the smallest by more than this is wasted. */
+  /** The minimum size ratio of array members; the excess of a larger member is wasted. */
   private static final double SIMILAR = 0.8;
 
   static ChosenDisks of(List<Server> servers) {
@@ -62,12 +62,12 @@ record ChosenDisks(Map<NodeName, List<ServerDisk>> data, Map<NodeName, List<Serv
     return !cache.isEmpty();
   }
 
-  /** How many disks of each server hold data. */
+  /** The number of data disks per server. */
   int width() {
     return data.values().iterator().next().size();
   }
 
-  /** How many disks of each server are a cache. */
+  /** The number of cache disks per server. */
   int cacheWidth() {
     return cache.values().iterator().next().size();
   }

@@ -43,7 +43,7 @@ record DrbdConf(Map<String, Resource> resources) {
           .findFirst();
     }
 
-    /** {@code device /dev/drbd0 minor 0}, where either half can be missing. */
+    /** Parses {@code device /dev/drbd0 minor 0}, where the path or the minor may be omitted. */
     Optional<String> device() {
       return lines.stream()
           .filter(line -> line.size() > 1 && line.getFirst().equals("device"))
@@ -105,7 +105,7 @@ record DrbdConf(Map<String, Resource> resources) {
     return new Resource(device.orElse(""), replicas);
   }
 
-  /** The resource whose device that is, by any of its names. */
+  /** The resource that provides that device, under any of its names. */
   Optional<String> owner(String device) {
     return resources.entrySet().stream()
         .filter(

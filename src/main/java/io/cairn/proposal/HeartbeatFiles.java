@@ -35,7 +35,7 @@ record HeartbeatFiles(
   record Resource(String agent, List<String> arguments, String text) {
     static Resource parse(String text) {
       List<String> parts = List.of(text.split("::", -1));
-      // an address alone stands for its agent
+      // a bare address is shorthand for the IPaddr agent
       return text.matches("[0-9.]+(/.*)?")
           ? new Resource("IPaddr", List.of(text), text)
           : new Resource(parts.getFirst(), parts.subList(1, parts.size()), text);
@@ -70,7 +70,7 @@ record HeartbeatFiles(
     return new HeartbeatFiles(List.copyOf(nodes), List.copyOf(ways), others, groups);
   }
 
-  /** The words of each line that has some; a backslash at its end goes on with the next one. */
+  /** The words of each non-empty line; a trailing backslash continues a line. */
   private static List<List<String>> lines(String text) {
     return text.replace("\ufeff", "")
         .replaceAll("[\\p{Cntrl}&&[^\n]]", " ")

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 public final class HeartbeatProposal {
   private static final int USUAL_PREFIX = 24;
 
-  /** What an init script's name can be for systemd as well. */
+  /** The init script names that are also valid systemd unit names. */
   private static final Pattern UNIT = Pattern.compile("[A-Za-z0-9][A-Za-z0-9:_.@-]{0,200}");
 
   private final HeartbeatFiles files;
@@ -50,7 +50,7 @@ public final class HeartbeatProposal {
     record Refused(List<String> why) implements Result {}
   }
 
-  /** From the texts of ha.cf, haresources and drbd.conf, with what that includes. */
+  /** Converts the texts of ha.cf, haresources and drbd.conf (with its included files). */
   public static Result of(String haCf, String haresources, String drbdConf) {
     return new HeartbeatProposal(HeartbeatFiles.parse(haCf, haresources), DrbdConf.parse(drbdConf))
         .result();
@@ -129,7 +129,7 @@ public final class HeartbeatProposal {
             + group.node()
             + " "
             + group.resources().stream().map(Resource::text).collect(Collectors.joining(" "));
-    // a service needs them all, and an address needs something that moves
+    // a service depends on all of these layers, and a VIP on a layer that fails over
     List<String> over = new ArrayList<>();
     List<Resource> addresses = new ArrayList<>();
     List<Resource> services = new ArrayList<>();
@@ -212,7 +212,10 @@ public final class HeartbeatProposal {
     over.add(name);
   }
 
-  /** As in {@code 10.1.0.30/24/eth0/10.1.0.255}; all but the first can be missing. */
+  /**
+   * Converts an address such as {@code 10.1.0.30/24/eth0/10.1.0.255}; only the first part is
+   * required.
+   */
   private Optional<String> address(Resource resource, String over, String line) {
     String[] parts = resource.argument(0).split("/");
     int prefix =
@@ -295,7 +298,7 @@ public final class HeartbeatProposal {
     return common.isEmpty() ? "cluster1" : common;
   }
 
-  /** A name for a layer that no other has. */
+  /** A valid and unique layer name, derived from the preferred one. */
   private String name(String wish) {
     String plain =
         wish.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9-]+", "-").replaceAll("^-+|-+$", "");

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 public final class Inventory {
   private Inventory() {}
 
-  /** A line for each disk, with what is known of it. */
+  /** One line of details per disk. */
   public static String text(List<Server> servers) {
     int widest =
         servers.stream()

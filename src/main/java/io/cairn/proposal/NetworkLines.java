@@ -11,9 +11,9 @@ final class NetworkLines {
   private final Map<String, Network> networks = new LinkedHashMap<>();
 
   /**
-   * The name of the network with that subnet.
+   * The name of the network with that subnet, which is added if it is new.
    *
-   * @param wish its name, where it is not there yet and no other has that
+   * @param wish the preferred name of a new network; numbered if it is taken
    */
   String named(String wish, Subnet subnet, String device) {
     for (var each : networks.entrySet()) {

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * replica. Three form pairs: each is primary for one resource, and secondary for a neighbour's.
  */
 public final class Proposal {
-  /** With more, pairs are no plain answer any more. */
+  /** With more servers there is no obvious way to pair them. */
   public static final int MOST_SERVERS = 3;
 
   private final List<Server> servers;
@@ -47,7 +47,7 @@ public final class Proposal {
     return name.isEmpty() ? "cluster1" : name;
   }
 
-  /** Why nothing can be proposed; empty where it can. */
+  /** The reason why no proposal is possible; empty if one is. */
   public static Optional<String> obstacle(List<Server> servers) {
     return servers.stream()
         .filter(server -> server.disks().stream().noneMatch(ServerDisk::isFree))
@@ -211,7 +211,7 @@ public final class Proposal {
     return data.layer(name);
   }
 
-  /** Nine tenths: a cache has metadata beside it, and a spare of that. */
+  /** Nine tenths of the space, which leaves the rest for the cache's metadata and its spare. */
   private String cacheSize(int parts) {
     long mebibytes = disks.smallestCache().bytes() / Size.mebibytes(1).bytes() / parts * 9 / 10;
     return mebibytes < 10_240 ? mebibytes + "M" : mebibytes / 1024 + "G";

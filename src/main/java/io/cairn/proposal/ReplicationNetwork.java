@@ -30,7 +30,7 @@ public record ReplicationNetwork(
     addresses = Map.copyOf(addresses);
   }
 
-  /** That server's address in it. */
+  /** The server's address in this network. */
   IpAddress addressOf(Server server) {
     return Objects.requireNonNull(addresses.get(server.name()));
   }

@@ -22,7 +22,7 @@ public record ServerDisk(
   /** A smaller device is a boot medium or an empty media reader. */
   private static final Size SMALLEST = Size.mebibytes(128);
 
-  /** Those of a server in the kernel's order. */
+  /** The disks of a server, in the kernel's order. */
   static List<ServerDisk> of(NodeFacts facts) {
     BlockDevices blocks = facts.blocks();
     return blocks.devices().stream()
@@ -48,7 +48,7 @@ public record ServerDisk(
                         : Optional.empty()));
   }
 
-  /** The plainest: a model with a serial number rather than a number alone. */
+  /** The most readable persistent name: model and serial number rather than a bare number. */
   private static Optional<String> lastingName(Device device, BlockDevices blocks) {
     return blocks.paths(device).stream()
         .filter(

@@ -4,7 +4,7 @@ package io.cairn.proposal;
 final class YamlScalars {
   private YamlScalars() {}
 
-  /** In quotes where it could be read as anything else. */
+  /** Quotes the text if YAML could read it as anything but that string. */
   static String text(String text) {
     return text.matches("(?!(?i:true|false|yes|no|on|off|null)$)/?[A-Za-z0-9][A-Za-z0-9@._/-]*")
             && !text.matches("[0-9]+(\\.[0-9]*)?")

@@ -37,16 +37,16 @@ public final class FileJournal implements Journal {
   }
 
   /**
-   * The same of a command that no node runs.
+   * Records the start of a command that does not run on a node.
    *
-   * @param where in the place of the node, as in {@code cloud}
-   * @param step what it is for
+   * @param where recorded instead of the node, as in {@code cloud}
+   * @param step the command's purpose
    */
   public synchronized void began(String where, String step, String command) {
     append(entry(where, step).put("event", "started").put("script", command));
   }
 
-  /** What came of it: empty where it was done, else why not. */
+  /** Records the end of such a command; {@code failure} is empty on success. */
   public synchronized void ended(
       String where, String step, Duration took, Optional<String> failure) {
     ObjectNode entry = entry(where, step).put("event", "ended");

@@ -11,13 +11,10 @@ public interface Journal {
    */
   void write(RunEvent event, String script);
 
-  /** Forgets everything: for runs whose commands are recorded elsewhere. */
+  /** A journal that discards everything, for runs whose commands are recorded elsewhere. */
   Journal NONE = (_, _) -> {};
 
-  /**
-   * The script as it may be kept: that of a step which carries a secret has its text, but never its
-   * input.
-   */
+  /** The script to record. It excludes the step's input, which may be a secret. */
   static String kept(Step step) {
     return StepScript.of(step);
   }

@@ -5,7 +5,6 @@ import java.time.Duration;
 
 /** An event during the run of a plan. */
 public sealed interface RunEvent {
-  /** The step. */
   Step step();
 
   /** The start of a step: its script was sent. */

@@ -69,12 +69,12 @@ public final class Runner {
       notStarted = List.copyOf(notStarted);
     }
 
-    /** The steps that did not end well. */
+    /** The steps that did not succeed. */
     public List<RunEvent.Ended> failures() {
       return ended.stream().filter(end -> !(end.result() instanceof StepResult.Done)).toList();
     }
 
-    /** Whether every step of the plan ended well. */
+    /** Whether every step of the plan succeeded. */
     public boolean isComplete() {
       return notStarted.isEmpty() && failures().isEmpty();
     }
@@ -165,7 +165,10 @@ public final class Runner {
     return end;
   }
 
-  /** No further step is started then, since the journal could not show what was done. */
+  /**
+   * The result of a journal write failure. It stops the run, since further steps would go
+   * unrecorded.
+   */
   private static StepResult unrecorded(UncheckedIOException e) {
     return new StepResult.Unknown(e.getMessage() + ": " + e.getCause());
   }

@@ -20,8 +20,8 @@ final class StepScript {
 
   static String of(Step step) {
     StringBuilder script = new StringBuilder("set -eu\nat=\n");
-    // the trap tells how far it came; a killed shell tells nothing, and then the outcome is a
-    // failure without a place
+    // the trap reports where the script stopped; a killed shell reports nothing, which gives a
+    // failure without a location
     script.append("trap '[ $? -eq 0 ] || echo \"@cairn stopped at $at\" >&2' EXIT\n");
     guards(script, "guard", step.guards());
     int number = 0;

@@ -14,7 +14,9 @@ public final class Printable {
 
   private Printable() {}
 
-  /** Keeps tabs and line breaks, of which a carriage return is one; ESC becomes {@code \x1b}. */
+  /**
+   * Keeps tabs and line breaks, including carriage returns as newlines; ESC becomes {@code \x1b}.
+   */
   public static String text(String printed) {
     return escape(IN_TEXT, printed.replace("\r\n", "\n").replace('\r', '\n'));
   }

@@ -36,7 +36,7 @@ public record Script(String template, Map<String, String> values) {
     return new Script(template.replaceFirst("\n\\z", ""), values);
   }
 
-  /** Sets a parameter to one word of the shell, quoted where it needs that. */
+  /** Sets a parameter to one shell word, quoted if necessary. */
   public Script with(String name, Object value) {
     return withShell(name, Shell.quote(value.toString()));
   }

@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
  * that are still starting. A state seen in the middle of a boot would lead to steps that their
  * guards refuse a moment later.
  *
- * <p>A node that has been up for long reads one file for it, and starts no process.
+ * <p>On a node with a long uptime the script reads one file, and starts no process.
  *
- * @param uptime the file that says how long the node is up, in seconds (proc(5))
+ * @param uptime the file with the node's uptime in seconds (proc(5))
  */
 record BootWait(Engines engines, Path uptime) {
   /** The prefix of a progress line; the awaited units follow. */
@@ -30,9 +30,9 @@ record BootWait(Engines engines, Path uptime) {
 
   /** The nodes that check for starting units. */
   enum Suspects {
-    /** Those that were booted a short time ago. */
+    /** Only recently booted nodes. */
     JUST_BOOTED,
-    /** Also those that may have waited for one that has come up. */
+    /** All nodes, since any may have been waiting for a peer that has just come up. */
     ALL
   }
 
@@ -41,11 +41,12 @@ record BootWait(Engines engines, Path uptime) {
   }
 
   /**
-   * Its text; it goes on when all is started or the time is over, and says once what it waits for.
+   * The script, which returns when all units have started or on timeout. It reports the awaited
+   * units once.
    */
   String script(Suspects suspects, Duration longest) {
-    // systemctl(1) list-jobs: number, unit, type, state. Asked last, for what the others tell of
-    // becomes a job
+    // systemctl(1) list-jobs prints number, unit, type, state. It is queried last, because the
+    // pending starts that the engines report turn into jobs
     return Script.resource(BootWait.class, "boot-wait.sh")
         .withShell("uptime", uptime)
         .withShell(

@@ -25,8 +25,7 @@ import java.util.Optional;
 /** The probes of every survey, and the parsers of their replies. */
 final class CommonFacts {
   // lsblk(8): -b bytes, -p full paths, -J json; a device over two parents appears twice in the
-  // tree.
-  // START is there since 2.38
+  // tree. START exists since 2.38
   private static final String LSBLK =
       """
       columns=NAME,SIZE,TYPE,FSTYPE,UUID,PTTYPE,PARTLABEL,MOUNTPOINTS,SERIAL,RO,ROTA,LOG-SEC
@@ -36,7 +35,7 @@ final class CommonFacts {
       "findmnt -J -l -b -v -o TARGET,SOURCE,FSTYPE,OPTIONS,USED,SIZE --real";
   // USED and SIZE call statfs(2), which blocks on a mount whose server is dead
   private static final String MOUNTS_WITHOUT_SIZES = MOUNTS.replace(",USED,SIZE", "");
-  // those of volume groups and arrays are directories of their own; the rest leads to no disk
+  // volume groups and arrays have their own directories; the pruned paths lead to no disk
   private static final String LINKS =
       "find /dev -path /dev/char -prune -o -path /dev/block -prune -o -path '/dev/std*' -prune"
           + " -o -type l -printf '%p\\t%l\\n' 2>/dev/null || true";
@@ -52,9 +51,9 @@ final class CommonFacts {
       echo ---; dpkg-query -W -f '${Package}\\t${Version}\\t${db:Status-Status}\\n' 2>/dev/null || true\
       """;
 
-  // What has a device open for writing: a program (the link of such a descriptor has the writer's
-  // permission, proc(5)), or a loop device over it. Neither is seen by lsblk, and neither keeps
-  // others out.
+  // The writers of block devices: processes (the link of a descriptor that is open for writing has
+  // write permission, proc(5)) and loop devices. lsblk shows neither, and neither opens the device
+  // exclusively.
   private static final String WRITERS =
       """
       find /proc/[0-9]*/fd -maxdepth 1 -lname '/dev/*' -perm /u+w -printf '%h %l\\n' 2>/dev/null |
@@ -158,7 +157,7 @@ final class CommonFacts {
     return new BlockDevices(List.copyOf(devices.values()), aliases);
   }
 
-  // udev's links lead straight to the device: resolved here, they cost the node no process each
+  // udev's links point directly to the device; resolving them here saves a process per link
   private static String target(String link, String to) {
     return Path.of(link).resolveSibling(to).normalize().toString();
   }
@@ -194,7 +193,7 @@ final class CommonFacts {
         parents,
         json.path("ro").asBoolean() ? Access.READ_ONLY : Access.READ_WRITE,
         json.path("rota").asBoolean() ? Medium.ROTATING : Medium.SOLID,
-        // in sectors of 512 bytes, whatever those of the disk
+        // in sectors of 512 bytes, regardless of the disk's sector size
         Optional.of(json.path("start"))
             .filter(JsonNode::isIntegralNumber)
             .map(start -> new Size(start.asLong() * 512)),

@@ -24,7 +24,7 @@ public final class Recording {
 
   private Recording() {}
 
-  /** The text; probes in the order of their names. */
+  /** The recording as text, with the probes sorted by name. */
   public static String text(NodeSurvey survey) {
     Recording recording = new Recording();
     switch (survey) {

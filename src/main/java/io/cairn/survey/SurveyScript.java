@@ -30,7 +30,7 @@ final class SurveyScript {
   /**
    * The replies of a node.
    *
-   * @param unanswered why, by probe; one of them has a reply only if its fallback gave it
+   * @param unanswered the reasons, by probe; such a probe has a reply only if its fallback answered
    */
   record Answers(Map<String, Reply> replies, SortedMap<String, String> unanswered) {}
 
@@ -38,7 +38,7 @@ final class SurveyScript {
     this(probes, deadlines, Path.of("/proc/drbd"), Path.of("/run/cairn-blocked"));
   }
 
-  /** With the directory in which the node remembers the processes that could not be killed. */
+  /** A script with a custom directory for the node's record of unkillable processes. */
   SurveyScript(List<Probe> probes, Deadlines deadlines, Path procDrbd, Path blocked) {
     this.probes = List.copyOf(probes);
     this.deadlines = deadlines;
@@ -49,7 +49,7 @@ final class SurveyScript {
   /**
    * The script.
    *
-   * @param boot what waits for the end of a boot, before the probes; empty for nothing
+   * @param boot the script that waits for the boot to finish before the probes; may be empty
    */
   String text(String boot) {
     Jobs jobs = new Jobs();
@@ -118,9 +118,8 @@ final class SurveyScript {
   }
 
   /**
-   * One cat(1) prints all files, each between the beginning and the end of its frame: that is two
-   * processes less for each. Where it fails or blocks, each is read by itself: of two frames the
-   * later counts.
+   * Reads all files with a single cat(1), each in its own frame, which saves two processes per
+   * file. If that fails or blocks, each file is read separately, and the later frame wins.
    */
   private void addFiles(Jobs jobs, String files) {
     jobs.add(

@@ -32,7 +32,7 @@ import java.util.function.Function;
 
 /** The surveyor, which probes all nodes in parallel and parses their replies. */
 public final class Surveyor {
-  // no unit is waited for longer: what hangs at boot is looked at as it is
+  // after this timeout, a node whose boot hangs is surveyed in its current state
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   // the supervisor on the node prints a line every second
@@ -42,7 +42,7 @@ public final class Surveyor {
   private final Clock clock;
   private final Deadlines deadlines;
 
-  /** With the long deadlines. */
+  /** A surveyor with the long deadlines. */
   public Surveyor(Engines engines, Clock clock) {
     this(engines, clock, Deadlines.LONG);
   }
@@ -53,18 +53,15 @@ public final class Surveyor {
     this.clock = clock;
   }
 
-  /**
-   * One snapshot of all nodes; a node that does not answer is in it as unreachable, with the
-   * reason.
-   */
+  /** Surveys all nodes; one that does not answer is recorded as unreachable, with the reason. */
   public Observed survey(Cluster cluster, Collection<? extends Host> hosts) {
     return survey(cluster, hosts, "", _ -> _ -> {});
   }
 
   /**
-   * The same once the nodes have started what they start at boot, or three minutes are over.
+   * Surveys the nodes after their boot units have started, waiting at most three minutes.
    *
-   * @param waits is told, once for each node and look, what a node is waited for
+   * @param waits receives the awaited units, once per node and attempt
    */
   public Observed surveyBooted(
       Cluster cluster, Collection<? extends Host> hosts, BiConsumer<NodeName, List<String>> waits) {
@@ -89,7 +86,7 @@ public final class Surveyor {
       if (!waited.get()) {
         return observed;
       }
-      // the others answered before that one was ready, and some only start now that it is there
+      // the other nodes answered before that one was ready, and may only now start their units
       suspects = BootWait.Suspects.ALL;
     }
   }
@@ -125,8 +122,8 @@ public final class Surveyor {
   private NodeSurvey ask(Cluster cluster, Host host, String before, Consumer<String> progress) {
     SurveyScript script = new SurveyScript(probes(cluster, host.node()), deadlines);
     Instant asked = clock.instant();
-    // the node says its time while the script runs: when that arrives is known better than when the
-    // script was run, which may have waited for a login or for other probes
+    // the node reports its time while the script runs: the arrival of that line is a better
+    // reference than the script's start, which a login or other probes may have delayed
     AtomicReference<Instant> told = new AtomicReference<>();
     ScriptOutcome outcome =
         host.query(
@@ -165,7 +162,7 @@ public final class Surveyor {
       }
       SystemFacts system = CommonFacts.system(common(replies, "system"), asked, answered);
       if (system.userId() != 0) {
-        // what it may not read would look like what is not there
+        // without root, unreadable objects would look absent
         return new NodeSurvey.Unreachable(
             Observed.NO_ROOT + ", and logged in as user " + system.userId());
       }
@@ -190,7 +187,7 @@ public final class Surveyor {
     return reply;
   }
 
-  /** All that is asked of the node, in this order; probes of the same name once. */
+  /** The probes for the node, in order and without duplicate names. */
   List<Probe> probes(Cluster cluster, NodeName node) {
     Map<String, Probe> byName = new LinkedHashMap<>();
     List<Probe> all = new ArrayList<>(CommonFacts.probes());

@@ -12,7 +12,7 @@ final class ToolJson {
 
   private ToolJson() {}
 
-  /** An empty answer (as findmnt's, when nothing matches) is an absent tree. */
+  /** Empty output (as from findmnt when nothing matches) gives a missing node. */
   static JsonNode parse(Reply reply) {
     if (reply.out().isBlank()) {
       return MissingNode.getInstance();
