@@ -13,7 +13,7 @@ import java.nio.file.Path;
 final class AotTrainingMain {
   private AotTrainingMain() {}
 
-  /** FILE: a command a line. */
+  /** Runs the commands in the file that the argument names, one per line. */
   public static void main(String[] args) throws IOException {
     for (String command : Files.readAllLines(Path.of(args[0]))) {
       System.out.println("$ cairn " + command);

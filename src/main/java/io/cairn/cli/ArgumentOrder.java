@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.OptionSpec;
 final class ArgumentOrder {
   private final CommandLine program;
 
-  /** The options of all commands that are followed by a word of their own. */
+  /** The options, of any command, that take a separate value argument. */
   private final Set<String> withValue = new HashSet<>();
 
   private ArgumentOrder(CommandLine program) {
@@ -20,7 +20,7 @@ final class ArgumentOrder {
     collect(program);
   }
 
-  /** As in {@code --lab status} to {@code status --lab}. */
+  /** Reorders the arguments: {@code --lab status} becomes {@code status --lab}. */
   static String[] arranged(CommandLine program, String... words) {
     return new ArgumentOrder(program).arranged(List.of(words)).toArray(String[]::new);
   }
@@ -58,7 +58,7 @@ final class ArgumentOrder {
       next++;
     }
     if (!command.getSubcommands().isEmpty()) {
-      // no command to put them behind
+      // there is no command to move the options behind
       return words;
     }
     path.addAll(before);
@@ -71,7 +71,7 @@ final class ArgumentOrder {
     if (word.startsWith("--")) {
       return withValue.contains(word);
     }
-    // short ones can stand together: -vf FILE
+    // short options can be combined: -vf FILE
     for (int i = 1; i < word.length(); i++) {
       if (withValue.contains("-" + word.charAt(i))) {
         return i == word.length() - 1;

@@ -132,8 +132,8 @@ public final class Cairn implements Callable<Integer>, RootCommand {
   }
 
   /**
-   * The commands that are looked at to understand that command line. To build what picocli knows of
-   * all takes longer than most of them need to run.
+   * The commands needed to parse that command line. Building picocli's model of all commands takes
+   * longer than most of them take to run.
    */
   private static List<Class<?>> needed(String... args) {
     if (args.length == 1 && args[0].equals("--version")) {

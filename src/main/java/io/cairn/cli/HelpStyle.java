@@ -13,14 +13,14 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 final class HelpStyle {
   private static final String EXIT_CODES = "%nExit codes:%n";
 
-  /** In this order. */
+  /** The exit codes, in the order of the help. */
   private static final Map<String, String> EXITS =
       new TreeMap<>(
           Map.of("0", "done, or nothing to do", "1", "an error; the cause is on standard error"));
 
   private HelpStyle() {}
 
-  /** For a command and those below it. */
+  /** Applies the layout to a command and its subcommands. */
   static void apply(CommandLine command) {
     CommandSpec spec = command.getCommandSpec();
     spec.addOption(
@@ -50,7 +50,9 @@ final class HelpStyle {
     usage.exitCodeListHeading(usage.exitCodeList().isEmpty() ? "" : EXIT_CODES);
   }
 
-  /** An example with the file as it is installed; what it does then needs a line of its own. */
+  /**
+   * Rewrites an example to use the installed file's path, and moves its description to a new line.
+   */
   static String installed(String line, String examples) {
     return examples.equals("examples")
         ? line

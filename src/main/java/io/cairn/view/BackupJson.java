@@ -8,7 +8,7 @@ import java.util.List;
 public final class BackupJson {
   private BackupJson() {}
 
-  /** All of them, in one object. */
+  /** All backups as one JSON object. */
   public static String of(List<StoredBackup> backups) {
     return Json.text(
         Json.object()

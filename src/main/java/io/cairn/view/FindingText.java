@@ -26,7 +26,7 @@ public final class FindingText {
 
   private FindingText() {}
 
-  /** All of them, errors first, each once; empty text for none. */
+  /** The findings, errors first and without duplicates; empty if there are none. */
   public static String of(List<Finding> findings, Screen screen) {
     return sorted(findings).stream()
         .map(finding -> String.join("\n", lines(finding, screen)) + "\n")
@@ -43,7 +43,7 @@ public final class FindingText {
     return counts.isEmpty() ? "nothing found" : counts;
   }
 
-  /** Errors first; among equals as they were given, as in the order of the lines of a file. */
+  /** Sorts errors first; the sort is stable, so findings about a file stay in line order. */
   static List<Finding> sorted(List<Finding> findings) {
     return findings.stream().distinct().sorted(Comparator.comparing(Finding::severity)).toList();
   }

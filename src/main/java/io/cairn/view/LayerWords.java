@@ -53,7 +53,7 @@ public final class LayerWords {
         .toList();
   }
 
-  /** As in {@code cache of 4 GiB on ssd, writethrough}; empty for what has none. */
+  /** As in {@code cache of 4 GiB on ssd, writethrough}; empty without a cache. */
   public static Optional<String> cache(Layer layer) {
     return layer instanceof Layer.LogicalVolume volume
         ? volume.cache().map(LayerWords::cache)

@@ -9,7 +9,7 @@ import java.util.Locale;
 public final class LoadText {
   private LoadText() {}
 
-  /** A table. */
+  /** The results as a table. */
   public static String of(List<Load.Figures> all) {
     StringBuilder text =
         new StringBuilder(
@@ -35,7 +35,7 @@ public final class LoadText {
     return String.format(Locale.ROOT, milliseconds < 10 ? "%.2f ms" : "%.0f ms", milliseconds);
   }
 
-  /** The same as JSON; times in milliseconds. */
+  /** The results as JSON; times in milliseconds. */
   public static String json(String layer, String node, List<Load.Figures> all) {
     return Json.text(
         Json.object()

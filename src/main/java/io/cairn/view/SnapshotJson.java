@@ -10,7 +10,7 @@ import java.util.List;
 public final class SnapshotJson {
   private SnapshotJson() {}
 
-  /** All of them, in one object. */
+  /** All snapshots as one JSON object. */
   public static String of(List<Snapshot> snapshots) {
     ObjectNode all = Json.object();
     all.set("snapshots", Json.array(snapshots, SnapshotJson::json));

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
 public final class CompletionCommand implements Callable<Integer> {
   @Spec private @Nullable CommandSpec command;
 
-  /** The shells it knows. */
+  /** The supported shells. */
   enum Kind {
     BASH,
     ZSH,

@@ -114,7 +114,7 @@ final class CompletionScript {
     for (OptionSpec option : command.getCommandSpec().options()) {
       options.addAll(List.of(option.names()));
       if (option.arity().max() > 0) {
-        // an argument of no known kind completes to nothing, but it is one
+        // a value of unknown kind has no completions, but still consumes a word
         arguments.put(String.join("|", option.names()), kind(option).orElse("other"));
       }
     }
@@ -140,7 +140,7 @@ final class CompletionScript {
         .collect(Collectors.joining(" "));
   }
 
-  /** By the words that stand for arguments in the help: the same word, the same kind. */
+  /** The completion kind of an argument, derived from its label in the help. */
   private static Optional<String> kind(ArgSpec argument) {
     String label = argument.paramLabel();
     return switch (label) {

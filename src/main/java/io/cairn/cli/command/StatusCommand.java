@@ -108,7 +108,9 @@ public final class StatusCommand implements Callable<Integer> {
     return line.state().exitCode();
   }
 
-  /** Whether that command line is of a plugin, which tells of everything in its one line. */
+  /**
+   * Whether the command line runs the monitoring plugin, which also reports errors in its one line.
+   */
   public static boolean isMonitoring(CommandLine command, List<String> words) {
     return command.getCommandSpec().userObject() instanceof StatusCommand
         && words.contains(MONITORING);

@@ -3,13 +3,13 @@ package io.cairn.cli.terminal;
 import java.util.Optional;
 
 /**
- * Ctrl-C, or another wish that the program ends. While nothing is being changed it ends at once.
- * While a plan runs, the first one lets the running steps end and starts nothing new, the second
- * one says what is waited for, the third one ends the program; what runs on the nodes then still
- * runs to its end there.
+ * The handler of Ctrl-C and other termination signals. While nothing is being changed, the program
+ * exits at once. While a plan runs, the first signal lets the running steps finish and starts no
+ * new ones, the second lists those steps, and the third exits; scripts that are running on the
+ * nodes still complete.
  */
 public final class Interruption implements AutoCloseable {
-  /** What a shell expects of a program that Ctrl-C ended: 128 and the signal's number. */
+  /** The conventional exit code after Ctrl-C: 128 plus the signal number. */
   private static final int EXIT = 130;
 
   private final ProgressDisplay display;
@@ -25,7 +25,7 @@ public final class Interruption implements AutoCloseable {
     this.signals = new Signals(this::wish);
   }
 
-  /** An end at once is a good one, after this. */
+  /** Makes an interruption a successful exit, which runs that action first. */
   synchronized void onEnd(Runnable last) {
     farewell = Optional.of(last);
   }

@@ -37,13 +37,13 @@ final class ProgressDisplay implements AutoCloseable, Pausable {
     }
   }
 
-  /** As standard error is. */
+  /** A display that suits standard error, whether it is a terminal or not. */
   static ProgressDisplay of(boolean verbose) {
     return new ProgressDisplay(
         Terminal.screen(), verbose, Terminal.isScreen(Terminal.Output.ERROR));
   }
 
-  /** Nothing of what goes on is shown before it is over. */
+  /** A display without a live area or verbose output. */
   static ProgressDisplay silent() {
     return new ProgressDisplay(Terminal.screen(), false, false);
   }
@@ -54,7 +54,7 @@ final class ProgressDisplay implements AutoCloseable, Pausable {
     }
   }
 
-  /** The nodes are asked; the live area says so while it takes. */
+  /** Shows in the live area that a survey of these nodes is running. */
   synchronized void asks(String what) {
     asked = what;
     begun = System.nanoTime();
@@ -77,7 +77,7 @@ final class ProgressDisplay implements AutoCloseable, Pausable {
     draw(isNews ? lines(event) : "");
   }
 
-  /** A line that stays. */
+  /** Prints a permanent line. */
   synchronized void say(String line) {
     draw(line + "\n");
   }
@@ -91,7 +91,7 @@ final class ProgressDisplay implements AutoCloseable, Pausable {
     return Duration.ofNanos(System.nanoTime() - begun);
   }
 
-  /** The live area is erased; lines that come now are shown later. */
+  /** Erases the live area, and buffers further lines until the display resumes. */
   @Override
   public synchronized void pause() {
     System.err.print(redraws ? ProgressText.erase(live) : "");
@@ -139,13 +139,13 @@ final class ProgressDisplay implements AutoCloseable, Pausable {
       text.append(ProgressText.commands(step));
     }
     if (verbose && event instanceof RunEvent.Ended(Step step, StepResult.Done(Reply reply), _)) {
-      // what carries a secret could print it
+      // a step that transfers a secret could print it
       text.append(step.action() instanceof Action.Carry ? "" : ProgressText.output(step, reply));
     }
     return text.toString();
   }
 
-  /** Erases the live area; nothing is drawn any more. */
+  /** Erases the live area, and stops redrawing. */
   @Override
   public synchronized void close() {
     ticker.ifPresent(Ticker::close);

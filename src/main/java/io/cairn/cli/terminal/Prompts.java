@@ -24,12 +24,12 @@ public final class Prompts implements AutoCloseable {
     reader =
         LineReaderBuilder.builder()
             .terminal(terminal)
-            // an exclamation mark is one
+            // an exclamation mark is literal, not a history expansion
             .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
             .build();
   }
 
-  /** The answer, or what stands for it. */
+  /** Asks a question; an empty answer selects the default. */
   public String ask(String question, String usual) {
     try {
       String answer = reader.readLine(question + " [" + usual + "] ").strip();

@@ -9,9 +9,9 @@ import java.util.Map;
 /**
  * A handler for the termination signals, in place of the JVM's own.
  *
- * <p>A shutdown hook would do for the first Ctrl-C, but the virtual machine takes no second one
- * while it shuts down. Java has no other way to signals than {@code sun.misc.Signal}, which stays
- * (JEP 260, module jdk.unsupported) but may not be named in source without a warning.
+ * <p>A shutdown hook would do for the first Ctrl-C, but the JVM ignores a second one while it shuts
+ * down. Java's only signal API is {@code sun.misc.Signal}, which remains available (JEP 260, module
+ * jdk.unsupported) but may not be named in source without a warning.
  */
 final class Signals implements AutoCloseable {
   private static final List<String> NAMES = List.of("INT", "TERM", "HUP");
@@ -19,7 +19,7 @@ final class Signals implements AutoCloseable {
   private final Map<Object, Object> before = new LinkedHashMap<>();
   private final Method handle;
 
-  /** From now on each of them does this, on a thread of its own. */
+  /** Installs the action as the handler of each signal; it runs on its own thread. */
   Signals(Runnable action) {
     try {
       Class<?> signal = Class.forName("sun.misc.Signal");

@@ -28,7 +28,7 @@ public final class StatusWatch {
     this.interval = interval;
   }
 
-  /** A line of JSON for each look. */
+  /** Prints one line of JSON per survey. */
   public void json() throws InterruptedException {
     session.onInterruption(() -> {});
     while (true) {
@@ -38,7 +38,7 @@ public final class StatusWatch {
     }
   }
 
-  /** One text below the other, for a log. */
+  /** Prints one status after the other, for a log. */
   public void text() throws InterruptedException {
     session.onInterruption(() -> {});
     while (true) {
@@ -50,7 +50,7 @@ public final class StatusWatch {
     }
   }
 
-  /** In place, on the terminal's other screen. */
+  /** Redraws the status in place, on the terminal's alternate screen. */
   public void onScreen() throws InterruptedException {
     try (Dashboard dashboard = new Dashboard()) {
       session.onInterruption(dashboard::close);
@@ -113,7 +113,10 @@ public final class StatusWatch {
       }
     }
 
-    /** Erasing the rest of a full line takes its last character where lines do not wrap. */
+    /**
+     * One column narrower: without line wrapping, erasing after a full line removes its last
+     * character.
+     */
     private static Screen narrowed(Screen screen) {
       return new Screen(screen.style(), screen.glyphs(), screen.width() - 1);
     }
@@ -125,7 +128,7 @@ public final class StatusWatch {
       return "every " + interval + " s, Ctrl-C ends" + at + asking;
     }
 
-    /** The terminal as it was before, and below what was there the last look. */
+    /** Restores the normal screen, and prints the last status on it. */
     @Override
     public synchronized void close() {
       if (!closed) {

@@ -36,12 +36,15 @@ public final class Terminal {
     }
   }
 
-  /** Whether it is a terminal that takes control sequences. */
+  /** Whether the stream is a terminal that supports control sequences. */
   public static boolean isScreen(Output output) {
     return isTerminal(output) && !"dumb".equals(System.getenv("TERM"));
   }
 
-  /** Java tells of both standard streams together only, and of standard error nothing. */
+  /**
+   * Runs test(1): Java reports only on standard input and output together, and not on standard
+   * error.
+   */
   private static boolean isTerminal(Output output) {
     try {
       return new ProcessBuilder("sh", "-c", "test -t " + output.descriptor)
@@ -58,20 +61,20 @@ public final class Terminal {
     }
   }
 
-  /** Lines of the terminal; some where it does not tell. */
+  /** The terminal's height in lines, or a default if it is unknown. */
   static int height() {
     return size().map(size -> size[0]).orElse(DEFAULT_HEIGHT);
   }
 
   /** Whether a person sees the output and can answer. */
-  // JDK 25 answers null again where there is no terminal (jdk.console's default changed)
+  // JDK 25 again returns null without a terminal (jdk.console's default changed)
   @SuppressWarnings("SystemConsoleNull")
   public static boolean isInteractive() {
     return System.console() != null && System.console().isTerminal();
   }
 
   /**
-   * Whether a person waits for this command: it is no job in the background, which would be stopped
+   * Whether the command is interactive and in the foreground. A background job would be stopped
    * when it reads from the terminal (termios(3), "Job control").
    */
   static boolean isAttended() {
@@ -82,14 +85,16 @@ public final class Terminal {
     try {
       String[] fields =
           Files.readString(Path.of("/proc/self/stat")).replaceFirst("(?s).*\\) ", "").split(" ");
-      // the process group, and that in the terminal's foreground: fields 5 and 8 of proc(5)
+      // the process group, and the terminal's foreground process group: fields 5 and 8 of proc(5)
       return fields[2].equals(fields[5]);
     } catch (IOException _) {
       return true;
     }
   }
 
-  /** How to write for it: NO_COLOR (no-color.org), TERM and the locale's character set decide. */
+  /**
+   * The screen to render for, from NO_COLOR (no-color.org), TERM and the locale's character set.
+   */
   public static Screen screen() {
     boolean plain =
         !isInteractive()
@@ -110,7 +115,7 @@ public final class Terminal {
     return isInteractive() ? size().map(size -> size[1]).orElse(DEFAULT_WIDTH) : DEFAULT_WIDTH;
   }
 
-  /** Lines and columns, asked anew each time: a window changes its size. */
+  /** The lines and columns, queried on every call because the window can be resized. */
   private static Optional<int[]> size() {
     try {
       Process stty =
@@ -119,7 +124,7 @@ public final class Terminal {
           new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII)
               .strip()
               .split(" ");
-      // a terminal that does not know its size says 0 0
+      // a terminal of unknown size reports 0 0
       return size.length == 2 && !size[0].equals("0") && !size[1].equals("0")
           ? Optional.of(new int[] {Integer.parseInt(size[0]), Integer.parseInt(size[1])})
           : Optional.empty();
@@ -128,7 +133,7 @@ public final class Terminal {
     }
   }
 
-  /** Asks, and takes only the exact word for yes; {@link UserException} where nobody can answer. */
+  /** Asks for confirmation by that exact word; throws {@link UserException} without a terminal. */
   static boolean confirm(String question, String yes) {
     if (!isInteractive()) {
       throw new UserException("No terminal to confirm on. Use --yes.");
@@ -145,9 +150,9 @@ public final class Terminal {
   }
 
   /**
-   * Reads a line that does not appear on the screen. In a process of its own, which Ctrl-C reaches
-   * as well: it puts the terminal right even when this one ends at once. Whatever standard input
-   * and output are, the terminal is asked, as ssh(1) does.
+   * The script that reads a line without echo. It runs in its own process, which also receives
+   * Ctrl-C, and so restores the terminal even if Cairn exits at once. Like ssh(1), it uses /dev/tty
+   * regardless of standard input and output.
    */
   private static final String SECRET =
       """
@@ -160,7 +165,7 @@ public final class Terminal {
       IFS= read -r line && printf '%s' "$line"
       """;
 
-  /** The same, or the first line of the standard input where that is no terminal. */
+  /** Prompts for a password, or reads the first line of standard input if it is not a terminal. */
   static Optional<byte[]> secretOrInput(String question) {
     if (isInteractive()) {
       return secret(question);
@@ -176,7 +181,7 @@ public final class Terminal {
     }
   }
 
-  /** Asks for a password; empty where nobody can answer, or nothing was typed. */
+  /** Prompts for a password; empty without a foreground terminal, or if nothing was typed. */
   public static Optional<byte[]> secret(String question) {
     if (!isForeground()) {
       return Optional.empty();

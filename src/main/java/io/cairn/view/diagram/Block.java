@@ -16,10 +16,10 @@ import java.util.Optional;
  * @param rows its content, a left and a right text per row
  */
 record Block(Optional<LayerName> link, Stroke stroke, List<Row> rows, List<Block> above) {
-  /** Narrower boxes say nothing. */
+  /** The minimum width of a legible box. */
   static final int NARROWEST = 20;
 
-  /** Columns of a box that its borders take, with a blank beside each. */
+  /** The columns taken by a box's borders, with one blank beside each. */
   static final int BORDERS = 4;
 
   Block {
@@ -43,7 +43,7 @@ record Block(Optional<LayerName> link, Stroke stroke, List<Row> rows, List<Block
       return new Row(by + indent, left, right);
     }
 
-    /** The same in lines that are no wider; a path stays one, and is cut where it is drawn. */
+    /** The row wrapped to that width; a path is not wrapped, but truncated when it is drawn. */
     List<Row> wrapped(int width) {
       int available = width - indent.length();
       if (fits(left.text(), available) || left.text().startsWith("/")) {
@@ -69,13 +69,13 @@ record Block(Optional<LayerName> link, Stroke stroke, List<Row> rows, List<Block
     }
   }
 
-  /** Whether it is the layer's box on this node, or has that above it. */
+  /** Whether this box, or one above it, belongs to that replicated layer. */
   boolean links(LayerName layer) {
     return link.filter(layer::equals).isPresent()
         || above.stream().anyMatch(block -> block.links(layer));
   }
 
-  /** Notes how many rows the boxes have that replicate, the most for each layer. */
+  /** Records the maximum row count of each replicated layer's boxes. */
   void count(Map<LayerName, Integer> mostRows) {
     link.ifPresent(layer -> mostRows.merge(layer, rows.size(), Math::max));
     above.forEach(block -> block.count(mostRows));
@@ -95,7 +95,7 @@ record Block(Optional<LayerName> link, Stroke stroke, List<Row> rows, List<Block
         link, stroke, all, above.stream().map(block -> block.evened(mostRows)).toList());
   }
 
-  /** Lines of the screen, without the border below that it shares with what it stands on. */
+  /** The height in lines, without the bottom border, which is shared with the box below. */
   int height() {
     return 1 + rows.size() + height(above);
   }
@@ -104,7 +104,7 @@ record Block(Optional<LayerName> link, Stroke stroke, List<Row> rows, List<Block
     return sideBySide.stream().mapToInt(Block::height).max().orElse(0);
   }
 
-  /** The same, where boxes that would get too narrow side by side become lines of one box. */
+  /** This block fitted to the width; boxes too narrow to stand side by side merge into one list. */
   Block fitted(int width) {
     return new Block(link, stroke, wrapped(rows, width), fitted(above, width));
   }

@@ -63,7 +63,7 @@ final class Canvas {
     }
   }
 
-  /** Writes from there to the right; what is beyond the edge is cut. */
+  /** Writes text from that position to the right, clipped at the edge. */
   void write(int x, int y, Cell cell) {
     int at = x;
     for (int character : cell.text().codePoints().toArray()) {

@@ -13,22 +13,22 @@ import java.util.stream.Stream;
  * @param lines below the name
  */
 record DiagramBoxText(Box box, List<String> lines, double width, double height) {
-  /** The size of the font of a name, and of all else. */
+  /** The font sizes of a name and of all other text. */
   static final double NAME_SIZE = 13;
 
   static final double TEXT_SIZE = 11.5;
 
-  /** Left of the text, beside the stripe; and right of it. */
+  /** The padding left of the text, beside the stripe, and right of it. */
   static final double LEFT = 14;
 
   static final double RIGHT = 12;
 
-  /** From the upper edge to the base of the name, and from one line to the next. */
+  /** The distances from the top edge to the name's baseline, and between lines. */
   static final double FIRST_LINE = 20;
 
   static final double LINE = 16;
 
-  /** The bar that shows how full it is, with the space above it. */
+  /** The height of the usage bar, with the space above it. */
   static final double BAR = 10;
 
   private static final double GAP = 18;
@@ -55,7 +55,7 @@ record DiagramBoxText(Box box, List<String> lines, double width, double height) 
       return Math.ceil(boxes.mapToDouble(DiagramBoxText::wanted).reduce(least, Math::max));
     }
 
-    /** The box with its text broken to its width. */
+    /** The box with its text wrapped to its width. */
     DiagramBoxText of(Box box) {
       double width = box.kind() == Kind.DISK ? disk : layer;
       List<String> lines =
@@ -88,7 +88,7 @@ record DiagramBoxText(Box box, List<String> lines, double width, double height) 
         + RIGHT;
   }
 
-  /** Where the type begins, right of {@link #LEFT}. */
+  /** The offset of the type from {@link #LEFT}. */
   static double typeAt(Box box) {
     return TextMetrics.width(box.name(), NAME_SIZE) * TextMetrics.BOLD + 8;
   }

@@ -234,7 +234,7 @@ public final class DiagramSvg {
         CORNER);
   }
 
-  /** With its corners rounded. */
+  /** Draws a polyline with rounded corners. */
   private void line(String style, List<Point> points) {
     List<Point> bends = points.stream().distinct().toList();
     StringBuilder path = new StringBuilder("M" + at(bends.getFirst()));
@@ -250,7 +250,7 @@ public final class DiagramSvg {
     return XmlWriter.number(point.x()) + "," + XmlWriter.number(point.y());
   }
 
-  /** A corner's radius away from the bend, or half the way there. */
+  /** The point one corner radius from the bend toward the other point, at most halfway. */
   private static Point toward(Point bend, Point other) {
     double length = Math.hypot(other.x() - bend.x(), other.y() - bend.y());
     double part = length == 0 ? 0 : Math.min(CORNER, length / 2) / length;

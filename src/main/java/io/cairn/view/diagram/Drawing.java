@@ -57,9 +57,9 @@ record Drawing(
    *
    * @param id unique on the node
    * @param role as in {@code ● primary}
-   * @param lines what else there is to say
-   * @param fill how full it is, in percent
-   * @param difference what a plan would do about it
+   * @param lines further details
+   * @param fill its usage in percent
+   * @param difference its pending steps
    */
   record Box(
       String id,
@@ -75,7 +75,7 @@ record Drawing(
       lines = List.copyOf(lines);
     }
 
-    /** All of it in one line. */
+    /** The box's description in one line. */
     String told() {
       return Stream.of(
               Stream.of(name + " (" + type + ")", role.text()), lines.stream(), difference.stream())
@@ -110,7 +110,7 @@ record Drawing(
     }
   }
 
-  /** Everything that is chosen, by the file or as it is. */
+  /** The drawing of the selection, in its declared or live state. */
   static Drawing of(Cluster cluster, Selection selection, Optional<LiveState> live) {
     Stacks stacks = new Stacks(cluster, live, Glyphs.UNICODE);
     Set<Layer> shown = new LinkedHashSet<>();

@@ -33,10 +33,10 @@ record SideBySide(Stacks stacks, Screen screen, List<NodeName> nodes, int gap, i
   private static final int NARROWEST_GAP = 4;
   private static final int WIDEST_COLUMN = 60;
 
-  /** A layer's name and its state fit into it, one below the other. */
+  /** The width that fits a layer's name and state on separate lines. */
   private static final int NARROWEST_COLUMN = 24;
 
-  /** A layer's name and its state fit into it, one beside the other. */
+  /** The width that fits a layer's name and state on one line. */
   private static final int COMFORTABLE_COLUMN = 28;
 
   /** The number of nodes that fit on the screen. */
@@ -68,7 +68,7 @@ record SideBySide(Stacks stacks, Screen screen, List<NodeName> nodes, int gap, i
     return new Canvas(left(nodes.size()) - gap, height);
   }
 
-  /** The names of the nodes, with what is to be said of each as a whole. */
+  /** The names of the nodes, with their node-level notes. */
   List<String> heading() {
     List<List<Cell>> headings = nodes.stream().map(this::heading).toList();
     Canvas canvas = canvas(headings.stream().mapToInt(List::size).max().orElse(0));
@@ -134,7 +134,7 @@ record SideBySide(Stacks stacks, Screen screen, List<NodeName> nodes, int gap, i
     return Block.fitted(new Towers(stacks, node).of(component), column);
   }
 
-  /** Whether a line between these nodes says what the resource of the component has there. */
+  /** Whether a labelled line between these nodes already shows the resource's connection. */
   boolean tells(Set<Layer> component, LayerName resource, List<NodeName> ends) {
     return isLabelled()
         && nodes.containsAll(ends)
@@ -143,7 +143,7 @@ record SideBySide(Stacks stacks, Screen screen, List<NodeName> nodes, int gap, i
                 node -> blocks(component, node).stream().anyMatch(block -> block.links(resource)));
   }
 
-  /** Draws boxes side by side on the lower edge of the space, and those above on their upper. */
+  /** Draws boxes side by side at the bottom of the space, and their upper boxes on top of them. */
   private void draw(Canvas canvas, List<Block> blocks, Box space, Map<LayerName, Box> links) {
     int span = space.right() - space.left();
     for (int i = 0; i < blocks.size(); i++) {
@@ -172,7 +172,7 @@ record SideBySide(Stacks stacks, Screen screen, List<NodeName> nodes, int gap, i
     }
   }
 
-  /** Paths differ at their ends, all else at its beginning. */
+  /** Truncates the text. A path keeps its end, where paths differ; other text keeps its start. */
   private String shortened(String text, int width) {
     if (!text.startsWith("/")) {
       return Prose.keepStart(text, width, screen.glyphs());

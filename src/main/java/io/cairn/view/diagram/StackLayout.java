@@ -91,7 +91,7 @@ final class StackLayout {
       panel(panel, Objects.requireNonNull(texts.get(panel.node())));
     }
     drawing.wires().forEach(this::wire);
-    // the first use makes all types of options known, without which no default of one can be read
+    // the first call registers all option types; without that, their defaults cannot be read
     LayoutMetaDataService.getInstance();
     LayeredLayoutProvider layered = new LayeredLayoutProvider();
     for (ElkNode panel : panels.values()) {
@@ -156,7 +156,7 @@ final class StackLayout {
   /** The single port at which a resource's wires leave one side of a node. */
   private record Plug(LayerName layer, NodeName node, PortSide side) {}
 
-  /** From border to border; the rest of it is within the nodes. */
+  /** Adds a wire between two node borders; the segments inside the nodes are separate edges. */
   private void wire(Wire wire) {
     ElkEdge edge =
         ElkGraphUtil.createSimpleEdge(
@@ -164,7 +164,7 @@ final class StackLayout {
             plug(new Plug(wire.layer(), wire.to(), PortSide.WEST)));
     List<NodeName> order = List.copyOf(panels.keySet());
     boolean adjacent = order.indexOf(wire.to()) - order.indexOf(wire.from()) == 1;
-    // equal stacks beside each other stand at the same height
+    // align equal stacks on adjacent nodes
     edge.setProperty(LayeredOptions.PRIORITY_STRAIGHTNESS, adjacent ? 100 : 0);
     ElkLabel label = ElkGraphUtil.createLabel(edge);
     double width =
@@ -238,7 +238,7 @@ final class StackLayout {
         Objects.requireNonNull(plugs.get(plug)), Objects.requireNonNull(panels.get(plug.node())));
   }
 
-  /** Its ends and bends; they are relative to what contains it. */
+  /** The end and bend points of an edge, offset by the position of its container. */
   private static List<Point> points(ElkEdge edge, ElkNode container) {
     List<Point> points = new ArrayList<>();
     double x = container.getX();

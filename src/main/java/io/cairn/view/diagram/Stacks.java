@@ -56,17 +56,17 @@ public record Stacks(Cluster cluster, Optional<LiveState> live, Glyphs glyphs) {
     return live.flatMap(seen -> seen.differences().of(node)).map(text -> "node: " + text);
   }
 
-  /** Whether the node was asked and did not answer. */
+  /** Whether the survey found the node unreachable. */
   boolean isSilent(NodeName node) {
     return live.filter(
             seen -> seen.status().observed().nodes().get(node) instanceof NodeSurvey.Unreachable)
         .isPresent();
   }
 
-  /** How large it is there: as measured, else as far as the file tells. */
+  /** The layer's size on that node: measured if available, otherwise derived from the file. */
   public Optional<Size> size(Layer layer, NodeName node) {
     return switch (layer) {
-      // both grow, and tell how large they have become with how full they are
+      // both can grow, and report their current size with their usage
       case Layer.VolumeGroup _, Layer.ThinPool _ ->
           state(layer.name(), node)
               .flatMap(LayerState::fill)
@@ -83,7 +83,7 @@ public record Stacks(Cluster cluster, Optional<LiveState> live, Glyphs glyphs) {
         : KnownSizes.declared(cluster, node).of(layer.name());
   }
 
-  /** Its health and role on that node; by the file, whether it is active there. */
+  /** The layer's health and role on that node; without live state, its declared role. */
   Cell role(Layer layer, NodeName node) {
     if (live.isPresent()) {
       Optional<LayerState> state = state(layer.name(), node);
@@ -97,7 +97,7 @@ public record Stacks(Cluster cluster, Optional<LiveState> live, Glyphs glyphs) {
     return Cell.of(isInUse(layer, node) ? glyphs.of("● ", "* ") + "active" : "standby");
   }
 
-  /** Whether it is active there; by the file, where it is preferred. */
+  /** Whether the layer is active on that node; without live state, the preferred node counts. */
   public boolean isInUse(Layer layer, NodeName node) {
     if (live.isPresent()) {
       return state(layer.name(), node).filter(LayerState::isInUse).isPresent();
@@ -113,7 +113,7 @@ public record Stacks(Cluster cluster, Optional<LiveState> live, Glyphs glyphs) {
     return live.flatMap(seen -> seen.status().state(layer, node));
   }
 
-  /** What the signs of a diagram mean. */
+  /** The legend of the diagram's symbols. */
   List<String> legend() {
     List<String> lines = new ArrayList<>(List.of("solid: active; dashed: standby"));
     live.map(LiveState::differences)
@@ -129,7 +129,7 @@ public record Stacks(Cluster cluster, Optional<LiveState> live, Glyphs glyphs) {
     return lines;
   }
 
-  /** The network that carries a resource, with its interface and its number. */
+  /** The replication network of a resource, with its interface and subnet. */
   List<String> network(Layer.Drbd drbd) {
     return cluster.networks().values().stream()
         .filter(candidate -> carries(candidate, drbd))

@@ -8,17 +8,17 @@ import java.util.List;
  * fonts, so that text also fits in others.
  */
 final class TextMetrics {
-  /** Bold letters are that much wider there, at the most. */
+  /** The maximum width of bold text relative to regular text. */
   static final double BOLD = 1.12;
 
   private TextMetrics() {}
 
-  /** Pixels at that size of the font. */
+  /** The width in pixels at that font size. */
   static double width(String text, double size) {
     return text.codePoints().mapToDouble(TextMetrics::advance).sum() * size;
   }
 
-  /** In parts of the font's size. */
+  /** A character's width as a fraction of the font size. */
   private static double advance(int character) {
     if ("ijlI.,:;!|'".indexOf(character) >= 0) {
       return 0.34;
@@ -35,7 +35,7 @@ final class TextMetrics {
     return character < 0x250 ? 0.64 : 1.0;
   }
 
-  /** Lines no wider than that; a word that is wider by itself is cut. */
+  /** Wraps the text to that width; a single word that is wider is truncated. */
   static List<String> wrap(String text, double width, double size) {
     List<String> lines = new ArrayList<>();
     String line = "";
@@ -52,7 +52,7 @@ final class TextMetrics {
     return lines;
   }
 
-  /** The beginning of it, where it is wider than that. */
+  /** The text, truncated with an ellipsis if it exceeds that width. */
   static String shortened(String text, double width, double size) {
     if (width(text, size) <= width) {
       return text;

@@ -25,7 +25,9 @@ import java.util.Set;
  */
 record Towers(Stacks stacks, NodeName node) {
 
-  /** From the lowest boxes up, side by side; what several stand on is drawn below each. */
+  /**
+   * The stack's blocks, side by side and bottom up; a shared lower layer is repeated below each.
+   */
   List<Block> of(Set<Layer> component) {
     List<Layer> here =
         component.stream()
@@ -76,7 +78,7 @@ record Towers(Stacks stacks, NodeName node) {
     }
   }
 
-  /** With what it is made of below it. */
+  /** The rows of a layer or disk, followed by those of its backing devices. */
   private List<Row> listed(Below.Ground ground, String indent) {
     return switch (ground) {
       case Below.OnDisk(var path) -> List.of(disk(path).indented(indent));
@@ -132,7 +134,7 @@ record Towers(Stacks stacks, NodeName node) {
           : List.of(head);
     }
     String facts = String.join(", ", LayerWords.facts(layer, stacks.size(layer, node)));
-    // the state of a volume with a cache tells its size as well, and how much the cache helps
+    // the state of a cached volume already includes its size and the cache's effectiveness
     String told =
         LayerWords.cache(layer)
             .map(cache -> detail.isEmpty() ? facts + ", " + cache : detail)

@@ -12,7 +12,7 @@ import java.util.List;
 public final class DrillJson {
   private DrillJson() {}
 
-  /** All of them, in one object. */
+  /** All drills as one JSON object. */
   public static String of(ClusterName cluster, List<DrillResult> drills) {
     ObjectNode all = Json.object().put("cluster", cluster.text());
     all.put("passed", drills.stream().allMatch(DrillResult::passed));

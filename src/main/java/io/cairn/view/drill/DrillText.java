@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 public final class DrillText {
   private DrillText() {}
 
-  /** All of them, each with an empty line before it. */
+  /** All drills, each preceded by an empty line. */
   public static String of(List<DrillResult> drills, Screen screen) {
     return drills.stream().map(drilled -> of(drilled, screen)).collect(Collectors.joining());
   }

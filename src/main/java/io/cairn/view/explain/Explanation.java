@@ -46,12 +46,12 @@ public record Explanation(
     }
   }
 
-  /** By the file alone. */
+  /** The explanation of the declared state. */
   public static Explanation of(Cluster cluster, Layer layer, Purpose purpose, Engines engines) {
     return new Explanation(cluster, layer, purpose, engines, Optional.empty());
   }
 
-  /** With the nodes as they are. */
+  /** The explanation of the live state. */
   public static Explanation of(LiveState live, Layer layer, Purpose purpose, Engines engines) {
     return new Explanation(live.status().cluster(), layer, purpose, engines, Optional.of(live));
   }

@@ -37,7 +37,7 @@ public final class Json {
     return array(values, value -> JsonNodeFactory.instance.textNode(value.toString()));
   }
 
-  /** On one line. */
+  /** The JSON text on one line. */
   public static String line(JsonNode node) {
     try {
       return JSON.writeValueAsString(node) + "\n";
@@ -46,7 +46,7 @@ public final class Json {
     }
   }
 
-  /** Indented by two, arrays one value a line, line ends as on Unix everywhere. */
+  /** The JSON text, indented by two, with one array value per line and Unix line endings. */
   public static String text(JsonNode node) {
     DefaultIndenter lines = new DefaultIndenter("  ", "\n");
     Separators separators =

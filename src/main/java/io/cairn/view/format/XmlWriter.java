@@ -9,14 +9,14 @@ public final class XmlWriter {
   private final StringBuilder text = new StringBuilder();
   private final Deque<String> open = new ArrayDeque<>();
 
-  /** Begins an element; attributes are names and values in turn. */
+  /** Opens an element; the attributes are alternating names and values. */
   public XmlWriter open(String name, Object... attributes) {
     tag(name, attributes).append(">\n");
     open.push(name);
     return this;
   }
 
-  /** Ends the element that was begun last. */
+  /** Closes the innermost open element. */
   public XmlWriter close() {
     String name = open.pop();
     indent().append("</").append(name).append(">\n");
@@ -36,7 +36,7 @@ public final class XmlWriter {
     return this;
   }
 
-  /** Text of several lines in the element that is open. */
+  /** Writes multi-line text into the open element. */
   public XmlWriter lines(String content) {
     content.lines().forEach(line -> indent().append(escaped(line)).append('\n'));
     return this;
@@ -61,7 +61,7 @@ public final class XmlWriter {
     return text.append("  ".repeat(open.size()));
   }
 
-  /** At most one decimal: a tenth of a pixel is not seen. */
+  /** Formats with at most one decimal: finer differences than a tenth of a pixel are invisible. */
   public static String number(double value) {
     // never a negative zero
     String text = String.format(Locale.ROOT, "%.1f", Math.round(value * 10) / 10.0);

@@ -17,7 +17,7 @@ import java.util.List;
  * action, and the state left behind.
  */
 public final class FailureText {
-  /** The end of an output says what went wrong; the journal holds all of it. */
+  /** The end of the output usually has the error; the journal keeps the full output. */
   private static final int LAST_LINES = 20;
 
   private FailureText() {}
@@ -95,7 +95,7 @@ public final class FailureText {
             });
   }
 
-  /** From 128 on a shell reports the signal that ended a command (POSIX sh, 2.8.2). */
+  /** A shell reports a fatal signal as an exit status above 128 (POSIX sh, 2.8.2). */
   private static String exit(int status) {
     return status > 128 && status < 165
         ? "signal " + (status - 128)

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The usual cause of a well-known error message.
  *
- * @param text the cause, as far as it can be told
+ * @param text the probable cause
  * @param remedy what to try first
  */
 record LikelyCause(String text, String remedy) {
@@ -60,7 +60,7 @@ record LikelyCause(String text, String remedy) {
     return new Known(words, new LikelyCause(text, remedy));
   }
 
-  /** The cause that fits the reply's words; empty where none does. */
+  /** The cause that matches the reply's output; empty if none does. */
   static Optional<LikelyCause> of(Reply reply) {
     String said = reply.err() + "\n" + reply.out();
     return KNOWN.stream()

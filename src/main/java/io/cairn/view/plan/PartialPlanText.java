@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 public final class PartialPlanText {
   private PartialPlanText() {}
 
-  /** Empty where everything was chosen. */
+  /** The summary; empty if the whole plan was selected. */
   public static String of(Planner.Result planned, Screen screen) {
     if (planned.selection().isAll()) {
       return "";

@@ -41,7 +41,7 @@ final class PlanCommands {
         .collect(Collectors.toMap(index -> plan.steps().get(index).id(), index -> index + 1));
   }
 
-  /** The numbers of the steps that must have ended before, in order, as in {@code 1, 4}. */
+  /** The sorted numbers of the step's dependencies, as in {@code 1, 4}. */
   static String after(Step step, Plan plan, Map<String, Integer> numbers) {
     return plan.after(step.id()).stream()
         .map(numbers::get)

@@ -33,7 +33,7 @@ public final class PlanJson {
   /**
    * A change in the cloud, made before any step on the nodes.
    *
-   * @param mark as in a plan for people: {@code +}, {@code ~} or {@code -}
+   * @param mark as in the text view: {@code +}, {@code ~} or {@code -}
    */
   public record CloudTask(String mark, String intent, List<String> command) {
     public CloudTask {

@@ -51,12 +51,12 @@ public final class PlanText {
     return String.join("\n", new PlanText(plan, cluster, screen).lines()) + "\n";
   }
 
-  /** The chosen part of a plan, and what became of the rest. */
+  /** The selected part of a plan, with a summary of the steps left out. */
   public static String of(Planner.Result planned, Cluster cluster, Screen screen) {
     return shown(planned, of(planned.plan(), cluster, screen), cluster, screen);
   }
 
-  /** The same in the order of its execution, with every command, guard, check and file. */
+  /** The selected part in execution order, with every command, guard, check and file. */
   public static String withCommands(Planner.Result planned, Cluster cluster, Screen screen) {
     return shown(planned, withCommands(planned.plan(), cluster, screen), cluster, screen);
   }

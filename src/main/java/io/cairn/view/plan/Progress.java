@@ -14,8 +14,8 @@ import java.util.SequencedMap;
  * The progress of a run, accumulated from its events.
  *
  * @param running the step that each busy node works on, in the order of their starts
- * @param ended how many steps are over, well or not
- * @param total how many steps there are to do in all, the ended ones included
+ * @param ended the number of finished steps, successful or not
+ * @param total the total number of steps
  */
 public record Progress(SequencedMap<NodeName, Running> running, int ended, int total) {
   public Progress {
@@ -24,22 +24,22 @@ public record Progress(SequencedMap<NodeName, Running> running, int ended, int t
   }
 
   /**
-   * A step under way.
+   * A running step.
    *
-   * @param since when it was started, counted from the start of the run
-   * @param said what it last told of itself
+   * @param since its start time, relative to the start of the run
+   * @param said its latest progress message
    */
   public record Running(Step step, Duration since, Optional<String> said) {}
 
-  /** Before the first step. */
+  /** The progress before the first step. */
   public static Progress of(Plan plan) {
     return new Progress(new LinkedHashMap<>(), 0, plan.steps().size());
   }
 
   /**
-   * After one more event.
+   * The progress after one more event.
    *
-   * @param at when it came, counted from the start of the run
+   * @param at the event's time, relative to the start of the run
    */
   public Progress after(RunEvent event, Duration at) {
     SequencedMap<NodeName, Running> now = new LinkedHashMap<>(running);
@@ -61,7 +61,7 @@ public record Progress(SequencedMap<NodeName, Running> running, int ended, int t
     };
   }
 
-  /** Whether an event tells more than the last one of its node did. */
+  /** Whether the event is more than a repetition of its node's latest progress message. */
   public boolean isNews(RunEvent event) {
     return !(event instanceof RunEvent.Progressed(var step, var text)
         && Optional.ofNullable(running.get(step.node()))
@@ -70,7 +70,7 @@ public record Progress(SequencedMap<NodeName, Running> running, int ended, int t
             .isPresent());
   }
 
-  /** Steps that are neither over nor under way. */
+  /** The number of steps that have not started. */
   public int left() {
     return total - ended - running.size();
   }

@@ -36,7 +36,7 @@ public final class ProgressText {
     };
   }
 
-  /** A step that is over, as in {@code ✔ node1 r0: Create the metadata 1.2 s [12/34]}. */
+  /** A finished step, as in {@code ✔ node1 r0: Create the metadata 1.2 s [12/34]}. */
   public static String ended(RunEvent.Ended end, Progress after, Screen screen) {
     Glyphs glyphs = screen.glyphs();
     String mark =
@@ -79,7 +79,7 @@ public final class ProgressText {
     return panel.toString();
   }
 
-  /** While nodes are asked, as in {@code asking node1, node2, 3 s}; empty for the first second. */
+  /** The survey's progress, as in {@code asking node1, node2, 3 s}; empty for the first second. */
   public static String asking(String nodes, Duration now, Screen screen) {
     // do not flash a line for a survey that finishes at once
     return now.toSeconds() == 0
@@ -89,7 +89,7 @@ public final class ProgressText {
             + "\n";
   }
 
-  /** A line about a node that is asked only when it has booted. */
+  /** The notice that the survey is waiting for a node to finish booting. */
   public static String booting(NodeName node, List<String> units) {
     String more = units.size() > 1 ? " and " + (units.size() - 1) + " more" : "";
     return "%s is still booting: waiting for %s%s, 3 min at most"

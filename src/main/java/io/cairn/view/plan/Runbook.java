@@ -50,9 +50,9 @@ public final class Runbook {
     return new Runbook(plan, "", cluster).document();
   }
 
-  /** The document of the chosen part of a plan, which says what is left out. */
+  /** The document for the selected part of a plan, with a note on the steps left out. */
   public static String of(Planner.Result planned, Cluster cluster) {
-    // Markdown is wrapped by whoever shows it
+    // no wrapping: the Markdown viewer does that
     String part = PartialPlanText.of(planned, Screen.plain(Integer.MAX_VALUE));
     return new Runbook(planned.plan(), part, cluster).document();
   }
@@ -178,7 +178,7 @@ public final class Runbook {
     Node node = cluster.node(name);
     List<String> argv = new ArrayList<>(login(node));
     String script = "set -eu\n" + command.toShell();
-    // its standard streams are taken: nobody could answer sudo
+    // the standard streams belong to the pipe, so sudo cannot prompt
     argv.add(needsSudo(node) ? Shell.join(List.of("sudo", "-n", "sh", "-c", script)) : script);
     return Shell.join(argv);
   }

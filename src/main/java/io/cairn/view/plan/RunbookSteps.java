@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * The steps of a runbook. Identical steps on several nodes are merged, as long as that keeps their
  * dependency order.
  *
- * @param numbers of the step, from 1, by the id of each step of the plan
+ * @param numbers the runbook's step numbers, from 1, by the id of the plan's step
  */
 record RunbookSteps(List<StepFold> folds, Map<String, Integer> numbers) {
   static RunbookSteps of(Plan plan) {
@@ -45,7 +45,7 @@ record RunbookSteps(List<StepFold> folds, Map<String, Integer> numbers) {
         && one.checks().equals(other.checks());
   }
 
-  /** The numbers of the steps that must have ended before, as in {@code 1, 4}. */
+  /** The numbers of the step's dependencies, as in {@code 1, 4}. */
   String before(StepFold fold, Plan plan) {
     return fold.steps().stream()
         .flatMap(step -> plan.after(step.id()).stream())

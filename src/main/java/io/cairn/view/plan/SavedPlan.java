@@ -26,9 +26,9 @@ import java.util.Set;
  *
  * @param file the cluster file that it was made from, as it was named
  * @param digest SHA-256 of that file's text, in hexadecimal
- * @param selection the part that was chosen
- * @param steps the plan's steps by id, without the reasons: those may be worded by what was
- *     observed
+ * @param selection the selected part
+ * @param steps the plan's steps by id, without their reasons, whose wording may depend on the
+ *     survey
  */
 public record SavedPlan(
     String file, String digest, Selection selection, Map<String, JsonNode> steps) {
@@ -46,7 +46,7 @@ public record SavedPlan(
     return Json.text(json);
   }
 
-  /** Reads a saved text; empty where it is none of this version. */
+  /** Parses a saved plan; empty if the text is invalid or has another format version. */
   public static Optional<SavedPlan> read(String text) {
     try {
       JsonNode json = JSON.readTree(text);
@@ -81,7 +81,7 @@ public record SavedPlan(
     return steps;
   }
 
-  /** How a plan made now differs from the approved one, a line each; empty where it is the same. */
+  /** The differences between a current plan and the approved one, one per line. */
   public List<String> differences(Plan now, Cluster cluster) {
     Map<String, JsonNode> current = steps(PlanJson.node(now, cluster));
     List<String> lines = new ArrayList<>();

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Steps that do the same on several nodes, for one line of a plan; in the order of the plan. */
+/** Identical steps on several nodes, in plan order, folded into one line of a plan. */
 public record StepFold(List<Step> steps) {
   private record Key(Subject subject, PlanSymbol mark, Effect effect, String intent) {}
 
@@ -40,7 +40,7 @@ public record StepFold(List<Step> steps) {
         .collect(Collectors.joining(" ", "[", "]"));
   }
 
-  /** The common reason; where the nodes have different ones, each with its node. */
+  /** The common reason, or each reason with its nodes if they differ. */
   public String why() {
     Map<String, List<NodeName>> nodesByReason =
         steps.stream()

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * @param known whether there is a plan; without one the differences are unknown
  */
 public record Differences(List<Step> steps, Knowledge known) {
-  /** All is as declared. */
+  /** No differences. */
   public static final Differences NONE = new Differences(List.of(), Knowledge.PLANNED);
 
   public Differences {
@@ -53,12 +53,12 @@ public record Differences(List<Step> steps, Knowledge known) {
         .toList();
   }
 
-  /** As in {@code + 3 to create, ~ 1 to change}; empty where nothing differs. */
+  /** As in {@code + 3 to create, ~ 1 to change}; empty without differences. */
   public Optional<String> of(LayerName layer, NodeName node) {
     return words(of(layer).stream().filter(step -> step.node().equals(node)).toList());
   }
 
-  /** The same of the node itself, beside its layers. */
+  /** The summary of the steps for the node's own settings, excluding its layers. */
   public Optional<String> of(NodeName node) {
     return words(
         steps.stream()

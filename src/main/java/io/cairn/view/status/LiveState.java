@@ -21,7 +21,7 @@ public record LiveState(Status status, Differences differences, Map<NodeName, Kn
     sizes = Map.copyOf(sizes);
   }
 
-  /** Asks every engine; to show a part. */
+  /** Queries every engine, for a view of the selection. */
   public static LiveState of(Context context, Selection selection) {
     Map<NodeName, KnownSizes> sizes = new LinkedHashMap<>();
     for (NodeName node : context.cluster().nodes().keySet()) {

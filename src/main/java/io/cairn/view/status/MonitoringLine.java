@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A cluster's state as Nagios, Icinga and Checkmk read it from a plugin: one line with figures
- * behind a bar, and the state, which is also the exit code (monitoring-plugins.org, Development
- * Guidelines, "Plugin Output" and "Plugin Return Codes").
+ * A cluster's state as Nagios, Icinga and Checkmk read it from a plugin: one line with performance
+ * data after a pipe character, and the state, which is also the exit code (monitoring-plugins.org,
+ * Development Guidelines, "Plugin Output" and "Plugin Return Codes").
  */
 public record MonitoringLine(State state, String text) {
   /** The service state of a monitoring system. */
@@ -56,7 +56,7 @@ public record MonitoringLine(State state, String text) {
   }
 
   private static String line(State state, String words) {
-    // the first bar ends the words, and a second line is shown apart
+    // the first '|' starts the performance data, and further lines are shown separately
     String oneLine = words.strip().replaceAll("\\s*\\R\\s*", " ").replace('|', '/');
     return "CAIRN " + state + " - " + oneLine;
   }
@@ -71,7 +71,8 @@ public record MonitoringLine(State state, String text) {
       return State.UNKNOWN;
     }
     State seen = state(Verdict.seen(status).health());
-    // a change restarts what it stops; but it can take hours, and something else may fail meanwhile
+    // an outage during a change is expected, so not CRITICAL; but not OK either, since a change can
+    // take hours and something else may fail meanwhile
     return status.isBeingChanged() && seen != State.OK ? State.WARNING : seen;
   }
 
@@ -112,7 +113,7 @@ public record MonitoringLine(State state, String text) {
     return "; to look at: " + titles.getFirst() + more;
   }
 
-  /** Names of nodes and layers have none of the characters that a label may not have. */
+  /** The performance data; node and layer names contain no characters that labels forbid. */
   private static Stream<String> figures(LayerState state) {
     String label = state.node() + "/" + state.layer();
     return Stream.concat(

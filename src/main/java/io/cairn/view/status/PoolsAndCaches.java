@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 record PoolsAndCaches(Status status, Screen screen) {
   private static final String INDENT = "  ";
 
-  /** The layer with a line for each node on which it tells something. */
+  /** Each layer, with a line for every node that has usage to report. */
   List<String> lines() {
     List<String> lines = new ArrayList<>();
     for (Layer layer : status.shownLayers()) {

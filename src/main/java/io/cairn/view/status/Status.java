@@ -48,7 +48,7 @@ public record Status(
             .toList();
   }
 
-  /** All of it is shown. */
+  /** A status that shows the whole cluster. */
   public Status(
       Cluster cluster,
       Observed observed,
@@ -58,12 +58,12 @@ public record Status(
     this(cluster, Selection.ALL, observed, layers, aspects, findings);
   }
 
-  /** Asks every engine how its layers are. */
+  /** Collects the layer states from every engine. */
   public static Status of(Context context) {
     return of(context, Selection.ALL);
   }
 
-  /** Asks every engine how its layers are; to show a part. */
+  /** Collects the layer states from every engine, for a view of the selection. */
   public static Status of(Context context, Selection selection) {
     UnansweredProbes unanswered = new UnansweredProbes(context);
     List<Engine> engines = context.engines().all();
@@ -98,7 +98,7 @@ public record Status(
     return cluster.nodesOf(layer).stream().filter(selection::covers).toList();
   }
 
-  /** Whether another Cairn changes a node just now. */
+  /** Whether another Cairn run currently holds a node lock. */
   boolean isBeingChanged() {
     return LockHolderText.words(observed).isPresent();
   }

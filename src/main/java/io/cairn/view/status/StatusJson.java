@@ -24,7 +24,7 @@ public final class StatusJson {
     return Json.text(fill(Json.object(), status));
   }
 
-  /** All of it on one line, with the time at which it was seen (UTC, ISO 8601). */
+  /** The view on one line, with the time of the survey (UTC, ISO 8601). */
   public static String line(Status status, Instant seen) {
     return Json.line(fill(Json.object().put("time", seen.toString()), status));
   }

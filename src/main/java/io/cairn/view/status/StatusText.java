@@ -182,7 +182,7 @@ public final class StatusText {
     return lines;
   }
 
-  /** With as many nodes side by side as the screen takes. */
+  /** The table, split so that each part's nodes fit side by side on the screen. */
   private List<String> fitting(List<NodeName> nodes, Detail detail) {
     Table table = table(nodes, detail);
     if (table.width() <= screen.width() || nodes.size() == 1) {

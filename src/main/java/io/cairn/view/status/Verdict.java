@@ -26,7 +26,7 @@ public record Verdict(Health health, String text) {
 
   private record Cause(Health health, String text) {}
 
-  /** The worst of what is seen, with how much else there is. */
+  /** The verdict: the worst problems, and the number of others. */
   public static Verdict of(Status status) {
     Verdict seen = seen(status);
     String name = status.cluster().name() + ": ";
@@ -66,8 +66,8 @@ public record Verdict(Health health, String text) {
   }
 
   /**
-   * Suspended I/O first, then silent nodes, then the worst first, from the bottom up; what merely
-   * follows from a silent node is left out.
+   * The problems in order: suspended I/O, unreachable nodes, then by severity and bottom up. Mere
+   * consequences of an unreachable node are omitted.
    */
   private static List<Cause> causes(Status status) {
     List<Cause> causes = new ArrayList<>();

@@ -2,11 +2,11 @@ package io.cairn.view.terminal;
 
 import io.cairn.engine.Health;
 
-/** The signs that renderers draw with. */
+/** The character set that renderers draw with. */
 public enum Glyphs {
   /** Lines, dots and dashes of Unicode; each is one column wide. */
   UNICODE,
-  /** Only what every terminal and every printer has. */
+  /** Plain ASCII, for any terminal or printer. */
   ASCII;
 
   public String mark(Health health) {

@@ -30,9 +30,7 @@ public final class Prose {
     return lines;
   }
 
-  /**
-   * Breaks a list at its commas; within one of its parts only where that is too long for a line.
-   */
+  /** Wraps a list at its commas; an item is broken only if it is too long for a line. */
   public static List<String> wrapList(String listed, int width) {
     String glued =
         Arrays.stream(listed.split(", "))
@@ -45,17 +43,17 @@ public final class Prose {
     return wrap(glued, width).stream().map(line -> line.replace(NO_BREAK, ' ')).toList();
   }
 
-  /** Columns on a screen; every sign used here is one wide. */
+  /** The width in columns; every character used here is one column wide. */
   public static int length(CharSequence text) {
     return Character.codePointCount(text, 0, text.length());
   }
 
-  /** Blanks to the right up to that width. */
+  /** Pads the text on the right to that width. */
   public static String pad(String text, int width) {
     return text + " ".repeat(Math.max(0, width - length(text)));
   }
 
-  /** At most that wide; the end is kept, for paths differ there. */
+  /** Truncates the text to that width, keeping the end, where paths differ. */
   public static String keepEnd(String text, int width, Glyphs glyphs) {
     if (length(text) <= width) {
       return text;
@@ -65,7 +63,7 @@ public final class Prose {
     return dots + text.substring(from);
   }
 
-  /** At most that wide; the beginning is kept. */
+  /** Truncates the text to that width, keeping the start. */
   public static String keepStart(String text, int width, Glyphs glyphs) {
     if (length(text) <= width) {
       return text;
@@ -74,7 +72,7 @@ public final class Prose {
     return text.substring(0, text.offsetByCodePoints(0, Math.max(0, width - dots.length()))) + dots;
   }
 
-  /** The sentence without its full stop, to be put into another. */
+  /** The sentence without its full stop, for embedding in another. */
   public static String clause(String sentence) {
     String text = sentence.strip();
     return text.endsWith(".") ? text.substring(0, text.length() - 1) : text;

@@ -6,14 +6,14 @@ package io.cairn.view.terminal;
  * @param width columns; text is wrapped to it, commands and file contents never are
  */
 public record Screen(Style style, Glyphs glyphs, int width) {
-  /** Narrower than this nothing is readable; such a width is taken for this one. */
+  /** The minimum readable width; smaller widths are raised to it. */
   public static final int NARROWEST = 40;
 
   public Screen {
     width = Math.max(width, NARROWEST);
   }
 
-  /** Without colours, with Unicode signs. */
+  /** A screen without colours, with Unicode glyphs. */
   public static Screen plain(int width) {
     return new Screen(Style.PLAIN, Glyphs.UNICODE, width);
   }

@@ -9,10 +9,13 @@ import java.util.List;
  * first, so nothing flickers.
  */
 public final class ScreenFrame {
-  /** The other screen (xterm's 1049), without cursor (25), lines cut at the edge (ECMA-48 7). */
+  /**
+   * Switches to the alternate screen (xterm mode 1049), hides the cursor (25), and disables line
+   * wrapping (7).
+   */
   public static final String ENTER = "\u001b[?1049h\u001b[?25l\u001b[?7l";
 
-  /** The screen as it was before. */
+  /** Restores the normal screen. */
   public static final String LEAVE = "\u001b[?7h\u001b[?25h\u001b[?1049l";
 
   private static final String HOME = "\u001b[H";
@@ -22,10 +25,10 @@ public final class ScreenFrame {
   private ScreenFrame() {}
 
   /**
-   * The sequence that draws it. What is more than the terminal is high is left out, and counted.
+   * The sequence that draws a frame. Lines beyond the terminal's height are omitted, and counted.
    *
-   * @param head its first line
-   * @param height lines of the terminal
+   * @param head the first line
+   * @param height the terminal's height in lines
    */
   public static String of(String head, String text, int height, Screen screen) {
     List<String> all = text.lines().toList();

@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Rows of cells in aligned columns, two blanks apart. The last cell of a row that is shorter than
- * others reaches over the columns that it lacks.
+ * Rows of cells in aligned columns, two blanks apart. The last cell of a short row spans the
+ * remaining columns.
  */
 public record Table(List<List<Cell>> rows) {
   private static final int GAP = 2;
@@ -19,7 +19,7 @@ public record Table(List<List<Cell>> rows) {
     }
   }
 
-  /** Columns that the widest row takes. */
+  /** The width of the table in columns. */
   public int width() {
     int[] widths = widths();
     return IntStream.of(widths).sum() + GAP * Math.max(0, widths.length - 1);
