@@ -20,7 +20,7 @@ final class AbandonedBuilds {
     return images.resolve("lock");
   }
 
-  /** Removes it unless another Cairn is at work there. */
+  /** Removes the leftovers, unless another Cairn holds the lock. */
   static void removeIfAbandoned(Path images) throws IOException {
     if (!Files.exists(images)) {
       return;
@@ -33,13 +33,14 @@ final class AbandonedBuilds {
     }
   }
 
-  /** Removes it; the caller holds the lock. */
+  /** Removes the leftovers; the caller holds the lock. */
   static void remove(Path images) throws IOException {
     for (Path building : entries(images, "building-")) {
       Processes.naming(building).endTrees();
       LocalCommand remove = LocalCommand.of("rm", "-rf", "--", building.toString());
       if (remove.run(_ -> {}).status() != 0) {
-        // Of a plain user's image, files belong to ids that only a namespace of the user can touch.
+        // In an unprivileged build, the files belong to subordinate IDs, which need a user
+        // namespace.
         List<String> inside =
             new ArrayList<>(List.of("unshare", "--user", "--map-root-user", "--map-auto", "--"));
         inside.addAll(remove.argv());

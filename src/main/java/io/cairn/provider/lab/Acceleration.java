@@ -10,18 +10,18 @@ import java.util.concurrent.TimeUnit;
 
 /** The way in which QEMU runs a node's processor. */
 enum Acceleration {
-  /** The processor itself, by the kernel's virtualisation. */
+  /** Hardware virtualisation. */
   KVM("kvm", "host"),
   /**
-   * In software. The processor is of 2008: newer ones have wide registers that the C library then
-   * uses, which costs more to emulate than it saves, and extensions for which the kernel loads, and
-   * tests, modules.
+   * Software emulation of a 2008 CPU. Newer models have wide registers, which the C library would
+   * use and which cost more to emulate than they save, and extensions for which the kernel loads
+   * and tests modules.
    */
   EMULATION("tcg", "Nehalem");
 
   /**
-   * Real KVM ends the probe in a tenth of a second. Nested in another emulation it takes many
-   * seconds, and everything in it would.
+   * Native KVM finishes the probe in a tenth of a second. KVM nested in an emulator takes many
+   * seconds, and its guests would be just as slow.
    */
   private static final long PROBE_MILLISECONDS = 2_000;
 
@@ -35,12 +35,12 @@ enum Acceleration {
     this.processor = processor;
   }
 
-  /** QEMU's word for it. */
+  /** QEMU's name for the accelerator. */
   String word() {
     return word;
   }
 
-  /** The model of the processor that the node sees. */
+  /** The CPU model that the node sees. */
   String processor() {
     return processor;
   }
@@ -48,7 +48,7 @@ enum Acceleration {
   /**
    * The acceleration that works on this computer; probed once per boot.
    *
-   * @param remembered a file for the answer
+   * @param remembered the file that caches the result
    */
   static Acceleration of(Path remembered) {
     try {
@@ -72,12 +72,12 @@ enum Acceleration {
   }
 
   /**
-   * Whether the processor has what KVM needs to run any kernel: {@code vmx} or {@code svm}
-   * (proc_cpuinfo(5)). Without them a kernel can have {@code /dev/kvm} all the same, from a
-   * hypervisor in software for guests that were made for it; Debian's kernel stops under such a one
-   * with an internal error of KVM, after the probe has passed.
+   * Whether the CPU has the flag that KVM needs to run an unmodified kernel: {@code vmx} or
+   * {@code svm} (proc_cpuinfo(5)). Without it {@code /dev/kvm} may still exist, provided by a
+   * software hypervisor for specially built guests. There the probe passes, but Debian's kernel
+   * then stops with a KVM internal error.
    *
-   * @param cpuinfo what {@code /proc/cpuinfo} says
+   * @param cpuinfo the content of {@code /proc/cpuinfo}
    */
   static boolean virtualizes(String cpuinfo) {
     return cpuinfo
@@ -87,7 +87,7 @@ enum Acceleration {
         .anyMatch(flag -> flag.equals("vmx") || flag.equals("svm"));
   }
 
-  /** KVM where a guest really runs with it, and quickly. */
+  /** Selects KVM if a test guest runs with it, and fast enough. */
   private static Acceleration probe() throws IOException {
     if (!Files.isWritable(Path.of("/dev/kvm"))) {
       return EMULATION;

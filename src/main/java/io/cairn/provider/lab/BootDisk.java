@@ -20,7 +20,7 @@ record BootDisk(Path directory) {
     return directory.resolve("boot.raw");
   }
 
-  /** The initramfs as it was when it was last taken out. */
+  /** The most recently extracted initramfs. */
   Path initrd() {
     return directory.resolve("initrd");
   }
@@ -33,9 +33,9 @@ record BootDisk(Path directory) {
   }
 
   /**
-   * Takes the initramfs of that kernel out of it.
+   * Extracts the initramfs of that kernel.
    *
-   * @param node for the message
+   * @param node the node's name, for error messages
    */
   void extract(String kernel, String node) throws IOException {
     String said = dump("initrd.img-" + kernel, initrd());
@@ -46,7 +46,7 @@ record BootDisk(Path directory) {
     }
   }
 
-  /** The names of the files in it. */
+  /** The names of the files on the disk. */
   List<String> names() {
     // /inode/mode/uid/gid/name/size/ on each line
     return ask("ls -p")
@@ -57,13 +57,16 @@ record BootDisk(Path directory) {
         .toList();
   }
 
-  /** Copies one of them into a file beside the disk. */
+  /** Copies a file from the disk into the image's directory. */
   String dump(String name, Path file) throws IOException {
     Files.deleteIfExists(file);
     return ask("dump /" + name + " " + file.getFileName());
   }
 
-  /** debugfs(8) exits 0 whatever happens, and its requests have no quotes: hence the directory. */
+  /**
+   * Runs debugfs(8), which always exits 0. Its requests cannot quote paths, so it runs in the
+   * image's directory.
+   */
   private String ask(String request) {
     return LocalCommand.of(
             "sh",

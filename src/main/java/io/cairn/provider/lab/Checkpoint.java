@@ -46,10 +46,10 @@ record Checkpoint(LabDirectory lab, NodePower power, Path path) {
   }
 
   /**
-   * Replaces an earlier one of its name.
+   * Saves the checkpoint, replacing any of the same name.
    *
-   * @param memory of each node
-   * @return the nodes that run
+   * @param memory the memory size of each node
+   * @return the running nodes
    */
   List<NodeName> save(Size memory) throws IOException {
     Checkpoint draft = new Checkpoint(lab, power, lab.checkpoints().resolve(".saving"));
@@ -75,9 +75,9 @@ record Checkpoint(LabDirectory lab, NodePower power, Path path) {
   }
 
   /**
-   * Discards the lab's present state; the checkpoint stays as it is.
+   * Restores the checkpoint, which stays unchanged, and discards the lab's current state.
    *
-   * @return the nodes that run
+   * @return the running nodes
    */
   List<NodeName> restore(List<LabVmSpec> vms) throws IOException {
     Processes.of(lab.path()).end();

@@ -32,7 +32,7 @@ final class ClassPreloader {
     }
   }
 
-  /** In the installed jar, or in a directory of a clone. */
+  /** The class files, from the installed jar or from a checkout's build directory. */
   private static List<String> files() throws IOException {
     URL own = Objects.requireNonNull(ClassPreloader.class.getResource("ClassPreloader.class"));
     if (own.openConnection() instanceof JarURLConnection jar) {

@@ -45,7 +45,7 @@ final class Devices {
     return top(serial, imageName(serial));
   }
 
-  /** The same, over that block node. */
+  /** The top block node, over the named one. */
   static Map<String, Object> top(String serial, String below) {
     Map<String, Object> top = new LinkedHashMap<>();
     top.put("driver", "raw");
@@ -54,7 +54,7 @@ final class Devices {
     return top;
   }
 
-  /** Something of that size that answers every request, but not a flush, with an I/O error. */
+  /** A block node of that size that fails every request except a flush with an I/O error. */
   static Map<String, Object> failing(String serial, long bytes) {
     List<Map<String, Object>> faults = new ArrayList<>();
     // QEMU flushes the node that it replaces; if the flush failed, a failing disk could never be
@@ -85,7 +85,7 @@ final class Devices {
     device.put("id", "device-" + disk.serial());
     device.put("drive", disk.id());
     device.put("serial", disk.serial());
-    // An error of the file below is an error for the node, never a reason to stop it.
+    // Report I/O errors to the guest, and never pause it.
     device.put("rerror", "report");
     device.put("werror", "report");
     device.put("bus", "pci.0");

@@ -34,9 +34,9 @@ record DiskFault(LabDirectory.NodeDirectory node) {
   }
 
   /**
-   * Brings the disk into that health; nothing happens where it is in it.
+   * Puts the disk into that state, unless it is already in it.
    *
-   * @param named by its serial, its path in the cluster file, or the end of that
+   * @param named the disk's serial, its path in the cluster file, or the end of that path
    */
   void set(String named, DiskHealth wanted) {
     String disk = serial(named);
@@ -69,8 +69,7 @@ record DiskFault(LabDirectory.NodeDirectory node) {
   }
 
   /**
-   * Makes a working disk larger while the node runs, with what is on it: as when a virtual disk is
-   * enlarged.
+   * Enlarges a working disk of a running node, keeping its data.
    *
    * @param named as in {@link #set}
    */
@@ -113,7 +112,7 @@ record DiskFault(LabDirectory.NodeDirectory node) {
                                 .collect(Collectors.joining(", ")))));
   }
 
-  /** Breaks again what was broken, in a node that has just been given power. */
+  /** Injects the recorded disk faults again after the node is powered on. */
   void restore() {
     List<String> failed =
         disks().stream()

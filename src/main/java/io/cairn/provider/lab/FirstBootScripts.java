@@ -9,14 +9,14 @@ import java.util.List;
  * The scripts that run once in a VM restored from a saved state, and turn it into a particular
  * node. From then on the node has its own overlay, and boots like any server.
  *
- * <p>Emulated, a process costs 0.05 s and more, and its program's first run several times that, for
- * QEMU has to translate it. So the scripts do what they can in the shell itself, and wait for
- * nothing: Cairn asks until what they need is there.
+ * <p>Under emulation a process costs at least 0.05 s, and a program's first run several times that,
+ * because QEMU has to translate it. So the scripts prefer shell builtins, and never wait: Cairn
+ * polls for their preconditions.
  *
  * @param machineId see machine-id(5)
  * @param publicKey of the host key, as one line
  * @param privateKey of the host key
- * @param random at least 32 bytes that nobody else knows, in hexadecimal
+ * @param random at least 32 bytes of secret randomness, in hexadecimal
  */
 record FirstBootScripts(
     LabVmSpec vm, String machineId, String publicKey, String privateKey, String random) {
@@ -28,7 +28,7 @@ record FirstBootScripts(
         .formatted(vm.cards().size() + 2);
   }
 
-  /** Exits 0 when the disks are there under their names, and the SSH server has its new key. */
+  /** Exits 0 once the disks' device paths exist, and the SSH server has its new key. */
   String isDone() {
     StringBuilder script = new StringBuilder();
     for (LabVmSpec.Disk disk : vm.disks()) {
@@ -37,7 +37,7 @@ record FirstBootScripts(
     return script.append("[ -e /run/sshd.pid ]\n").toString();
   }
 
-  /** Gives it its names, keys and addresses. */
+  /** Configures the node's names, keys and addresses. */
   String script() {
     StringBuilder script = new StringBuilder();
     script.append(
@@ -58,7 +58,7 @@ record FirstBootScripts(
     return "date --utc --set=@%d.%09d >/dev/null\n".formatted(now.getEpochSecond(), now.getNano());
   }
 
-  /** Names of disks that QEMU has no such disk for. */
+  /** Adds udev links for the declared disk paths that QEMU cannot provide. */
   private void links(StringBuilder script) {
     List<LabVmSpec.Disk> linked = vm.disks().stream().filter(d -> d.link().isPresent()).toList();
     for (LabVmSpec.Disk disk : linked) {
@@ -76,7 +76,7 @@ record FirstBootScripts(
 
   private void nics(StringBuilder script) {
     if (vm.cards().isEmpty()) {
-      return; // empty braces are none in the shell
+      return; // the shell rejects an empty brace group
     }
     for (LabVmSpec.Card nic : vm.cards()) {
       script.append("card%d=$(card %s)\n".formatted(nic.segmentNumber(), nic.mac()));
@@ -99,7 +99,7 @@ record FirstBootScripts(
     }
   }
 
-  /** What ifup would do, without the ten processes that it starts. */
+  /** Configures the address as ifup would, without its ten processes. */
   private static void addressNow(LabVmSpec.Card nic, Subnet address, StringBuilder script) {
     String broadcast = address.address().isIpv4() ? " broadcast +" : "";
     script.append("  echo address add %s%s dev %s\n".formatted(address, broadcast, nic.name()));
@@ -111,7 +111,9 @@ record FirstBootScripts(
                     "  echo route add default via %s dev %s\n".formatted(gateway, nic.name())));
   }
 
-  /** As an installer would have left it; and ifupdown's own note that the interface is up. */
+  /**
+   * Writes the interface's configuration as an installer would, and marks it as up for ifupdown.
+   */
   private static void addressAtBoot(LabVmSpec.Card nic, Subnet address, StringBuilder script) {
     script.append(
         Script.of(

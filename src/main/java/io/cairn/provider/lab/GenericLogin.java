@@ -22,9 +22,9 @@ final class GenericLogin {
   private GenericLogin() {}
 
   /**
-   * For ssh(1).
+   * The ssh(1) options for the login.
    *
-   * @param directory the directory in which a file known_hosts is written
+   * @param directory where to write the known_hosts file
    */
   static SshOptions options(NodeImage image, int port, Path directory) throws IOException {
     Path knownHosts = directory.resolve("known_hosts");
@@ -43,8 +43,8 @@ final class GenericLogin {
   }
 
   /**
-   * Logs in; more than once, for on a computer with much else to do an emulated node may take
-   * longer over its first login than ssh waits.
+   * Logs in, with retries: on a busy computer, an emulated node's first login may exceed ssh's
+   * timeout.
    */
   static void connect(Host host) {
     ScriptOutcome outcome = host.run(":", "", _ -> {});

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 final class ImageStore {
   private static final String MIRROR = "http://deb.debian.org/debian";
 
-  /** Seen at the most while an image is built: its files packed, unpacked, and in the disk. */
+  /** The measured peak disk usage of an image build: packed files, unpacked files, and the disk. */
   private static final Size NEEDED = Size.mebibytes(3 * 1024);
 
   private final Path directory;
@@ -31,7 +31,7 @@ final class ImageStore {
     this.progress = progress;
   }
 
-  /** The image of that release, built if it is not there; about two minutes on two cores. */
+  /** The image of that release, built if it is missing; about two minutes on two cores. */
   NodeImage image(Release release) {
     NodeImage image = new NodeImage(release, directory.resolve(recipe.id(release)));
     try (FileLock _ =

@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
  * <p>Every method fails with a {@link LabFailure} that says what, where, why and what to do.
  */
 public final class Lab {
-  /** MiB for each node: what Debian writes in its first hours, and a little for the disks. */
+  /** The disk space per node in MiB: Debian's writes in its first hours, and a little for data. */
   private static final long NODE_SPACE = 512;
 
   private final ClusterName name;
@@ -49,7 +49,7 @@ public final class Lab {
   /**
    * The lab of the cluster of that name, whether it is up or not.
    *
-   * @param progress takes a line whenever something that takes long begins or ends
+   * @param progress receives a line when a long operation begins or ends
    */
   public Lab(ClusterName name, LabPaths places, Consumer<String> progress) {
     this.name = name;
@@ -65,8 +65,8 @@ public final class Lab {
   }
 
   /**
-   * Brings all nodes up: makes them when the lab is not there, else starts what does not run. What
-   * an interrupted {@code up} has left is removed first.
+   * Brings all nodes up: creates them if the lab does not exist, and otherwise starts the stopped
+   * ones. The leftovers of an interrupted {@code up} are removed first.
    */
   public void up(Cluster cluster) {
     Instant start = Instant.now();
@@ -101,12 +101,11 @@ public final class Lab {
     }
   }
 
-  /** Whether the lab is there, with all its nodes, running or not. */
+  /** Whether the lab exists with all its nodes, running or not. */
   public boolean isComplete() {
     return Files.exists(directory.description());
   }
 
-  /** What it is doing. */
   public LabStatus status() {
     if (!isComplete()) {
       LabStatus.State state =
@@ -160,14 +159,14 @@ public final class Lab {
         List.of("-F", directory.sshConfig().toString()));
   }
 
-  /** The same for a person at the terminal, who is told when there is nobody to log in to. */
+  /** The login for interactive use; fails with an explanation if the node is powered off. */
   public SshOptions login(NodeName node) {
     SshOptions options = ssh(node);
     requirePower(node);
     return options;
   }
 
-  /** Cuts a node's power at once, or gives it power and waits for its SSH server. */
+  /** Powers a node off at once, or powers it on and waits for its SSH server. */
   public void power(NodeName node, Power wanted) {
     requireNode(node);
     try (FileLock _ = hold()) {
@@ -178,7 +177,7 @@ public final class Lab {
     }
   }
 
-  /** Gives a node power, and does not wait for it. */
+  /** Powers a node on without waiting for it. */
   public void switchOn(NodeName node) {
     requireNode(node);
     power.switchOn(node);
@@ -205,7 +204,7 @@ public final class Lab {
     }
   }
 
-  /** Saves memory, disks and links of all nodes under that name; the lab goes on running. */
+  /** Saves memory, disks and links of all nodes under that name; the lab keeps running. */
   public void save(Cluster cluster, String checkpoint) {
     try (FileLock _ = hold()) {
       requireUp();
@@ -217,7 +216,7 @@ public final class Lab {
   }
 
   /**
-   * Puts the lab back as it was saved under that name; only the clocks show the present time.
+   * Restores the checkpoint of that name, and sets the clocks to the current time.
    *
    * @param cluster the file that the lab was made from
    */
@@ -244,13 +243,13 @@ public final class Lab {
     }
   }
 
-  /** A node that boots or hangs keeps its time: that is a state worth saving, too. */
+  /** Sets the clocks. A booting or hung node is skipped, since such a state is worth saving too. */
   private void setClocks(List<NodeName> nodes) throws IOException {
     Parallel.run(
         nodes,
         node -> {
           try (SshHost host = new SshHost(node, ssh(node), new NodeLock.Reading())) {
-            // the login comes first: its seconds would be missing on the clock
+            // log in first, so that the login's duration does not make the clock lag
             if (host.run(":", "", _ -> {}) instanceof ScriptOutcome.Lost(String why)) {
               progress.accept("the clock of " + node + " was not set: " + why);
             } else {
@@ -262,7 +261,7 @@ public final class Lab {
         });
   }
 
-  /** Sets how frames between two nodes fare, in all networks and both directions. */
+  /** Sets the state of the link between two nodes, in all networks and both directions. */
   public void link(NodeName one, NodeName other, LinkState state) {
     requireNode(one);
     requireNode(other);
@@ -301,7 +300,7 @@ public final class Lab {
   }
 
   /**
-   * Makes a disk of a running node larger, with what is on it.
+   * Enlarges a disk of a running node, keeping its data.
    *
    * @param disk by the name that {@link #status} shows, or as the cluster file names it
    */
@@ -340,7 +339,7 @@ public final class Lab {
     }
   }
 
-  /** After a failure nothing runs on; the files stay for whoever looks for the reason. */
+  /** Creates the lab. A failure ends all its processes, but keeps the files for diagnosis. */
   private void createOrEnd(Release release, List<LabVmSpec> vms) throws IOException {
     try (InterruptCleanup _ = InterruptCleanup.whenInterrupted(this::endInterrupted)) {
       create(release, vms);

@@ -71,7 +71,7 @@ record LabDirectory(Path path, Path sockets) {
     return new NodeDirectory(nodes().resolve(node.text()));
   }
 
-  /** The socket on which a node's QEMU takes commands. */
+  /** The QMP socket of a node's QEMU. */
   Path qmp(LabVmSpec vm) {
     return sockets.resolve("qmp-" + vm.number());
   }
@@ -114,7 +114,7 @@ record LabDirectory(Path path, Path sockets) {
       return new BootDisk(path);
     }
 
-    /** The version of its kernel. */
+    /** The file with the node's kernel version. */
     Path kernel() {
       return path.resolve("kernel");
     }
@@ -128,12 +128,14 @@ record LabDirectory(Path path, Path sockets) {
       return path.resolve("boot.args");
     }
 
-    /** The same as of its last boot, which may have been under Xen. */
+    /** The QEMU arguments of the node's last boot, which may have been under Xen. */
     Path running() {
       return path.resolve("running.args");
     }
 
-    /** Its disks beside the system's: on each line the serial, and the path in the cluster file. */
+    /**
+     * The list of the node's data disks: on each line the serial, and the path in the cluster file.
+     */
     Path disks() {
       return path.resolve("disks");
     }
@@ -154,7 +156,7 @@ record LabDirectory(Path path, Path sockets) {
       return path.resolve("host_key.pub");
     }
 
-    /** The port of 127.0.0.1 that leads to the node's SSH server. */
+    /** The file with the port of 127.0.0.1 that is forwarded to the node's SSH server. */
     Path sshPort() {
       return path.resolve("ssh-port");
     }
@@ -164,7 +166,7 @@ record LabDirectory(Path path, Path sockets) {
       return path.resolve("board-is-" + fault.name().toLowerCase(Locale.ROOT));
     }
 
-    /** Path of its control socket. */
+    /** The file with the path of the node's QMP socket. */
     Path qmp() {
       return path.resolve("qmp-path");
     }

@@ -50,7 +50,7 @@ record LabNode(LabDirectory lab, LabVmSpec vm, SavedState state) {
     Files.writeString(directory.sshPort(), port + "\n");
     Files.writeString(directory.qmp(), lab.qmp(vm) + "\n");
     Files.write(directory.boot(), bootArguments(port));
-    // for a checkpoint, it runs as if it had been booted so
+    // a checkpoint treats the VM as if it had been booted with these arguments
     Files.copy(directory.boot(), directory.running());
     Files.createSymbolicLink(
         directory.bootDisk().initrd(), state.machine().image().boot().initrd());
@@ -82,12 +82,11 @@ record LabNode(LabDirectory lab, LabVmSpec vm, SavedState state) {
     return state.machine().arguments(files, port);
   }
 
-  /** A cold boot, with the initramfs that the node has then: everything is on the command line. */
+  /** The arguments of a cold boot with the node's current initramfs; they include all devices. */
   List<String> bootArguments(int port) {
     List<String> arguments =
         new ArrayList<>(commonArguments(directory().bootDisk().initrd(), port));
-    // in the place of the WaitingShell: a checkpoint loads only into a machine with the same
-    // devices
+    // stands in for the SerialShell: a checkpoint loads only into a VM with the same devices
     arguments.addAll(List.of("-serial", "null"));
     arguments.addAll(state.machine().ownMemory());
     arguments.addAll(QemuMachine.kernelArguments(vm.cards()));
@@ -165,8 +164,7 @@ record LabNode(LabDirectory lab, LabVmSpec vm, SavedState state) {
         personality.isDone(),
         FIRST_BOOT_LIMIT,
         "detect the disks of " + vm.name() + ", and its SSH server with its new key,");
-    // Last, with what is to be on its disk: what it takes to get there would be missing on the
-    // clock.
+    // Sync, then set the clock last: any later delay would make the clock lag.
     shell.require("sync", FIRST_BOOT_LIMIT, whom);
     shell.require(
         FirstBootScripts.clock(Instant.now()), FIRST_BOOT_LIMIT, "set the clock of " + vm.name());

@@ -32,26 +32,26 @@ public record LabStatus(
 
   /** The state of the lab as a whole. */
   public enum State {
-    /** Nothing of it is. */
+    /** The lab does not exist. */
     DOWN,
-    /** {@code lab up} began to make it and did not come to its end, or is at it now. */
+    /** {@code lab up} is still creating the lab, or did not finish. */
     UNFINISHED,
-    /** All its nodes are, with or without power. */
+    /** All nodes exist, powered on or off. */
     UP
   }
 
   /** The state of the lab's switch. */
   public enum Network {
-    /** It passes frames. */
+    /** The switch is forwarding frames. */
     UP,
-    /** It does not run; {@code lab up} starts it. */
+    /** The switch is not running; {@code lab up} starts it. */
     DOWN
   }
 
   /**
    * A node.
    *
-   * @param sshPort the port of 127.0.0.1 that leads to it
+   * @param sshPort the port of 127.0.0.1 that is forwarded to its SSH server
    */
   public record NodeStatus(NodeName node, Power power, int sshPort, List<DiskStatus> disks) {
     public NodeStatus {
@@ -60,14 +60,14 @@ public record LabStatus(
   }
 
   /**
-   * A disk of a node, beside its system's.
+   * A data disk of a node.
    *
-   * @param name what {@code lab disk} takes
-   * @param path the same in the cluster file
+   * @param name its name for {@code lab disk}
+   * @param path its path in the cluster file
    */
   public record DiskStatus(String name, String path, DiskHealth health) {}
 
-  /** For a person: one fact on each line. */
+  /** The human-readable status, one fact per line. */
   public String text() {
     return switch (state) {
       case DOWN -> "the lab is down\n";
@@ -99,7 +99,7 @@ public record LabStatus(
     return text.toString();
   }
 
-  /** For programs: everything, as JSON. */
+  /** The complete status as JSON. */
   public String json() {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("lab", lab.text());

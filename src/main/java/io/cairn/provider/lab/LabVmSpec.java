@@ -21,19 +21,19 @@ record LabVmSpec(NodeName name, int number, Size memory, List<Disk> disks, List<
   }
 
   /**
-   * A disk beside the system's.
+   * A data disk.
    *
-   * @param serial what QEMU gives it: the kernel shows {@code /dev/disk/by-id/virtio-SERIAL}; at
-   *     most 20 bytes (VIRTIO_BLK_ID_BYTES of linux/virtio_blk.h)
-   * @param link another path below /dev under which the cluster file knows it
+   * @param serial its serial number, which the node shows as {@code /dev/disk/by-id/virtio-SERIAL};
+   *     at most 20 bytes (VIRTIO_BLK_ID_BYTES of linux/virtio_blk.h)
+   * @param link its path below /dev in the cluster file, if that differs
    */
   record Disk(String serial, Size size, Optional<String> link) {
-    /** How QEMU's devices and block nodes for it are called. */
+    /** The ID of the disk's device and block nodes in QEMU. */
     String id() {
       return "disk-" + serial;
     }
 
-    /** Where it is in the node, and in the cluster file. */
+    /** The disk's path on the node and in the cluster file. */
     String path() {
       return "/dev/" + link.orElse("disk/by-id/virtio-" + serial);
     }
@@ -42,8 +42,8 @@ record LabVmSpec(NodeName name, int number, Size memory, List<Disk> disks, List<
   /**
    * A NIC.
    *
-   * @param segment the network that it is plugged into; of several over one interface, the first
-   * @param address what the administrator reaches the node by, if that is in this network
+   * @param segment the network that it is plugged into; the first, if several share the interface
+   * @param address the node's SSH address, if it is in this network
    */
   record Card(
       NetworkName segment,
@@ -52,7 +52,7 @@ record LabVmSpec(NodeName name, int number, Size memory, List<Disk> disks, List<
       String mac,
       Optional<Subnet> address,
       Optional<IpAddress> gateway) {
-    /** How QEMU's device and back end for it are called. */
+    /** The ID of the NIC's device and back end in QEMU. */
     String id() {
       return "card" + segmentNumber;
     }

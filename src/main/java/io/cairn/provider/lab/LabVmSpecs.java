@@ -60,8 +60,8 @@ final class LabVmSpecs {
   }
 
   /**
-   * The networks of the file. Where it has none, DRBD's peers talk where Cairn reaches them: in the
-   * smallest one that holds them all, from the usual size on.
+   * The declared networks. Without any, DRBD replicates over the SSH addresses, in the smallest
+   * subnet of at least the default size that contains them all.
    */
   private static List<Network> networks(Cluster cluster) {
     List<IpAddress> peers =

@@ -8,10 +8,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
 
-/** A new server in the place of a node of a lab that is up, at the same ports of its switch. */
+/** The replacement of a node in a running lab by a new server, on the same switch ports. */
 record NewServer(LabDirectory lab, LabVmSpec vm, SavedState state, Consumer<String> progress) {
 
-  /** Ends the old VM, running or not; after an interruption it starts over. */
+  /** Replaces the old VM, running or not; after an interruption it starts over. */
   void take() throws IOException {
     Instant start = Instant.now();
     LabDirectory.NodeDirectory files = lab.node(vm.name());

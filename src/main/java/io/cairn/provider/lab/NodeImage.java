@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A built image; see build-image.sh for what is in it.
+ * A built image; see build-image.sh for its content.
  *
- * @param directory its directory in the cache; never changed once it is there
+ * @param directory its directory in the cache; immutable once it exists
  */
 record NodeImage(Release release, Path directory) {
   /** The file system of a node: ext4 without partitions, raw and sparse. */

@@ -33,14 +33,14 @@ final class NodePower {
     }
   }
 
-  /** At once, whatever it does. */
+  /** Powers the node off at once, without a shutdown. */
   synchronized void cut(NodeName node) {
     try (FileLock _ = lock(node)) {
       qemu(node).end();
     }
   }
 
-  /** Boots it, and waits for its SSH server. */
+  /** Powers the node on, and waits for its SSH server. */
   void boot(NodeName node) {
     Instant start = Instant.now();
     if (switchOn(node)) {
@@ -52,7 +52,7 @@ final class NodePower {
     }
   }
 
-  /** Boots it again, unless that QEMU of it was ended meanwhile. */
+  /** Cold-boots the node, unless that QEMU process has ended meanwhile. */
   synchronized void reset(NodeName node, Processes qemu) {
     try (FileLock _ = lock(node)) {
       if (qemu.handles().stream().anyMatch(ProcessHandle::isAlive)) {
@@ -66,7 +66,7 @@ final class NodePower {
     return Processes.of(directory.node(node).path());
   }
 
-  /** Whether it was off. */
+  /** Powers the node on, and returns whether it was off. */
   synchronized boolean switchOn(NodeName node) {
     try (FileLock _ = lock(node)) {
       boolean isOff = !qemu(node).any();

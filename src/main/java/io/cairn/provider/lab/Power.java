@@ -2,8 +2,8 @@ package io.cairn.provider.lab;
 
 /** The power of a node. */
 public enum Power {
-  /** It runs. */
+  /** Powered on. */
   ON,
-  /** It is cut off, as by pulling the plug. */
+  /** Powered off, as by pulling the plug. */
   OFF
 }

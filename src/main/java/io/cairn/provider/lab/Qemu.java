@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 public final class Qemu {
   private Qemu() {}
 
-  /** An image that holds only what differs from the one below it. */
+  /** Creates a copy-on-write overlay over a backing image. */
   static void overlay(Path below, String format, Path image) {
     LocalCommand.of(
             "qemu-img",
@@ -34,7 +34,7 @@ public final class Qemu {
         .require("create the disk " + image);
   }
 
-  /** An empty image; it takes space as it is written. */
+  /** Creates an empty, thinly allocated image. */
   static void create(Path image, long bytes) {
     LocalCommand.of(
             "qemu-img", "create", "-q", "-f", "qcow2", image.toString(), Long.toString(bytes))
@@ -50,7 +50,7 @@ public final class Qemu {
     }
   }
 
-  /** Waits until the SSH server behind that port greets; the greeting costs it next to nothing. */
+  /** Waits for the banner of the SSH server on that port, which costs the node almost nothing. */
   static void awaitSsh(int port, Duration limit, Path console, BooleanSupplier hasPower) {
     Instant end = Instant.now().plus(limit);
     while (!greets(port)) {

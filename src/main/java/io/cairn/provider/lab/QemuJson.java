@@ -6,12 +6,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.provider.lab.local.LabFailure;
 
-/** The language of QEMU's control socket and of its newer options, and of the lab's own answers. */
+/** The JSON of QEMU's control socket and newer options, and of the lab's own output. */
 final class QemuJson {
 
   private QemuJson() {}
 
-  /** One line of JSON out of maps, lists, texts and numbers. */
+  /** Serializes maps, lists, strings and numbers as one line of JSON. */
   static String write(Object value) {
     try {
       return JSON.writeValueAsString(value);
@@ -20,7 +20,7 @@ final class QemuJson {
     }
   }
 
-  /** The same for a person to read, with a line end. */
+  /** Serializes the value as indented JSON, with a final newline. */
   static String indented(Object value) {
     try {
       return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(value) + "\n";
@@ -29,7 +29,7 @@ final class QemuJson {
     }
   }
 
-  /** One line of JSON. */
+  /** Parses one line of JSON. */
   static JsonNode read(String line) {
     try {
       return JSON.readTree(line);

@@ -24,16 +24,16 @@ record QemuMachine(NodeImage image, Acceleration acceleration, Size memory) {
 
   private static final String MANAGEMENT_MAC = "52:54:00:00:00:01";
 
-  /** PCI slots 0 and 1 are the chip set's, 2 to 6 the ones below. */
+  /** PCI slots 0 and 1 belong to the chipset, and 2 to 6 to the devices defined below. */
   static final int FIRST_FREE_SLOT = 7;
 
   static final int LAST_SLOT = 31;
 
   /** The way in which a machine uses its memory file. */
   enum MemoryUse {
-    /** Its own writes go into the file: how a state is made. */
+    /** Writes go to the file; used to create a saved state. */
     WRITTEN("on"),
-    /** Its own writes stay its own, what it only reads is shared with other nodes. */
+    /** Writes are private, and unmodified pages are shared with other nodes. */
     COPIED_ON_WRITE("off");
 
     private final String share;
@@ -47,18 +47,18 @@ record QemuMachine(NodeImage image, Acceleration acceleration, Size memory) {
    * The files of one machine.
    *
    * @param system its system disk, in the format qcow2
-   * @param console takes what the node says on its first serial line
-   * @param pid that of QEMU
-   * @param qmp the socket on which QEMU takes commands
+   * @param console the log of the first serial port
+   * @param pid QEMU's PID file
+   * @param qmp QEMU's control socket
    */
   record Files(Path initrd, Path system, BootDisk boot, Path console, Path pid, Path qmp) {}
 
-  /** Memory in the process. */
+  /** The arguments for anonymous memory. */
   List<String> ownMemory() {
     return List.of("-object", "memory-backend-ram,id=ram,size=" + memory.bytes());
   }
 
-  /** Memory out of a file. */
+  /** The arguments for file-backed memory. */
   List<String> memoryFile(Path file, MemoryUse use) {
     return List.of(
         "-object",
@@ -67,11 +67,11 @@ record QemuMachine(NodeImage image, Acceleration acceleration, Size memory) {
   }
 
   /**
-   * The arguments for QEMU that do not differ between nodes.
+   * The QEMU arguments that all nodes share.
    *
-   * <p>cache=unsafe: what the node flushed is in this computer's page cache then, and so survives
-   * when QEMU is killed; what the node did not flush may be lost, as in a power cut. Only this
-   * computer's own disk is not waited for, whose power is not cut here (block/io.c of QEMU,
+   * <p>cache=unsafe: data that the node flushed is in this computer's page cache, and survives when
+   * QEMU is killed; unflushed data may be lost, as in a power failure. Only the flush to this
+   * computer's own disk is skipped, and that disk does not lose power (block/io.c of QEMU,
    * bdrv_co_flush).
    */
   List<String> arguments(Files files, int sshPort) {
@@ -127,12 +127,15 @@ record QemuMachine(NodeImage image, Acceleration acceleration, Size memory) {
   }
 
   /**
-   * The kernel's arguments; each of the first ones takes something out of the boot. norandmaps: an
-   * emulator keeps what it translated by address, so that with address space randomization every
-   * start of a program is translated anew, which was three quarters of the time of a short one.
-   * clocksource=hpet: QEMU runs that one by this computer's clock. How fast the processor's own
-   * counter runs is measured while a node boots, and comes out several times wrong beside other
-   * work; a look at the clock takes 1.5 in place of 0.7 microseconds.
+   * The kernel arguments, most of which shorten the boot.
+   *
+   * <p>norandmaps: the emulator caches translated code by address, so with address space
+   * randomization it translates a program again at every start; that took three quarters of a short
+   * program's run time.
+   *
+   * <p>clocksource=hpet: QEMU drives the HPET from this computer's clock. The TSC frequency is
+   * calibrated at boot, and under load is wrong by a factor of several. Reading the clock takes 1.5
+   * instead of 0.7 microseconds.
    */
   static List<String> kernelArguments(List<LabVmSpec.Card> nics) {
     String names =

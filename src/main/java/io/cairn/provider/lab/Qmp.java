@@ -40,7 +40,7 @@ final class Qmp implements AutoCloseable {
     }
   }
 
-  /** Executes one command and returns what it answers; events in between are passed over. */
+  /** Executes one command and returns its result, skipping any events. */
   JsonNode execute(String command, Map<String, ?> arguments) {
     try {
       Map<String, Object> request = new LinkedHashMap<>();
@@ -77,7 +77,7 @@ final class Qmp implements AutoCloseable {
     }
   }
 
-  /** Sends a command after which QEMU ends. */
+  /** Makes QEMU exit. */
   void quit() {
     execute("quit", Map.of());
   }

@@ -33,7 +33,7 @@ record Recipe(SequencedMap<String, String> files) {
     files = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(files));
   }
 
-  /** The one that is part of this program. */
+  /** Loads the recipe that ships with this program. */
   static Recipe load() {
     SequencedMap<String, String> files = new LinkedHashMap<>();
     for (String name : NAMES) {
@@ -49,7 +49,7 @@ record Recipe(SequencedMap<String, String> files) {
     return new Recipe(files);
   }
 
-  /** Name of the image of that release: another recipe, another name. */
+  /** The image name for that release; it changes with the recipe. */
   String id(Release release) {
     return release.word().replace('/', '-') + "-" + Sha256.hex(files.toString()).substring(0, 12);
   }

@@ -32,7 +32,7 @@ import javax.net.ssl.SSLContext;
  * directly through QEMU, whatever the state of the lab's networks.
  */
 final class RedfishEmulator {
-  /** Where nodes find it. */
+  /** The address at which the nodes reach the BMC. */
   static final String ADDRESS = "169.254.77.4";
 
   private static final String USER = "cairn";
@@ -104,7 +104,7 @@ final class RedfishEmulator {
     }
   }
 
-  /** Until one side ends it; then both are closed. */
+  /** Copies data until one side disconnects, then closes both. */
   private static void pump(InputStream in, OutputStream out, SocketChannel one, Socket other) {
     Thread.ofPlatform()
         .daemon()
@@ -114,7 +114,7 @@ final class RedfishEmulator {
                   other) {
                 in.transferTo(out);
               } catch (IOException _) {
-                // the other one ended it
+                // the opposite direction closed the connection
               }
             });
   }

@@ -20,7 +20,7 @@ public enum Release {
     this.suite = suite;
   }
 
-  /** The word of the cluster file, as in {@code debian/13}. */
+  /** The name in the cluster file, as in {@code debian/13}. */
   public String word() {
     return word;
   }
@@ -29,7 +29,7 @@ public enum Release {
     return suite;
   }
 
-  /** The release of that word; Debian 13 where the file says nothing. */
+  /** The release of that name; Debian 13 by default. */
   static Release of(Optional<String> word) {
     if (word.isEmpty()) {
       return DEBIAN_13;

@@ -15,7 +15,7 @@ import java.util.List;
 record ResetLine(LabDirectory directory, NodePower power, NodeName node) {
   private static final Duration PAUSE = Duration.ofMillis(200);
 
-  /** QEMU pauses in place of a reset or a power-off, and reports it there (qemu(1), -action). */
+  /** Makes QEMU pause on a reset or power-off, and report it on that socket (qemu(1), -action). */
   static List<String> arguments(Path events) {
     return List.of(
         "-action",
@@ -24,7 +24,7 @@ record ResetLine(LabDirectory directory, NodePower power, NodeName node) {
         "unix:" + QemuMachine.option(events) + ",server=on,wait=off");
   }
 
-  /** Follows one QEMU of the node after the other, in the background. */
+  /** Watches the node's successive QEMU processes, in the background. */
   void start() {
     Thread.ofPlatform()
         .daemon()
@@ -45,7 +45,7 @@ record ResetLine(LabDirectory directory, NodePower power, NodeName node) {
       qemu = power.qemu(node);
       reason = qmp.awaitEvent("SHUTDOWN").path("reason").asText();
     } catch (LabFailure _) {
-      // it has no power, or has just lost it
+      // the node is off, or has just been powered off
       return;
     }
     System.err.println(node + ": " + reason);

@@ -27,12 +27,12 @@ import java.util.function.Consumer;
  * A booted node, frozen: its memory, its devices, its system disk. All nodes of all labs that have
  * the same machine start from it, and share the memory that they do not write to.
  *
- * @param directory its directory in the cache; never changed once it is there
+ * @param directory its directory in the cache; immutable once it exists
  */
 record SavedState(QemuMachine machine, Path directory) {
   private static final Duration BOOT_LIMIT = Duration.ofMinutes(8);
 
-  /** Devices, and what the node writes to its disk while it boots. */
+  /** The space for device state, and for the node's disk writes during boot. */
   private static final long MORE_THAN_MEMORY = Size.mebibytes(256).bytes();
 
   /** Memory pages; x-ignore-shared keeps them out of {@link #devices}. */
@@ -62,7 +62,7 @@ record SavedState(QemuMachine machine, Path directory) {
         qmp);
   }
 
-  /** The state of that machine, made if it is not there: one boot. */
+  /** The saved state of that machine; creating a missing one takes one boot. */
   static SavedState of(QemuMachine machine, Path images, Consumer<String> progress) {
     String qemu =
         LocalCommand.of("qemu-system-x86_64", "--version").require("ask QEMU its version");
@@ -86,8 +86,8 @@ record SavedState(QemuMachine machine, Path directory) {
   }
 
   /**
-   * What runs in the node before it is frozen: the boot's end, then what the first minutes of a lab
-   * will read, so that it is in memory.
+   * The script that runs before the node is frozen. It waits for the boot to finish, then caches
+   * the files that a lab reads in its first minutes.
    */
   private static final String WARM_UP =
       """
@@ -115,7 +115,7 @@ record SavedState(QemuMachine machine, Path directory) {
     return Path.of("/tmp", "cairn-" + Sha256.hex(making.toString()).substring(0, 12));
   }
 
-  /** What a killed Cairn has left of a state that it was making from that image. */
+  /** Removes the unfinished state that a killed Cairn left in that image's directory. */
   static void removeUnfinished(Path image) throws IOException {
     Path making = making(image);
     stop(making);
@@ -179,7 +179,7 @@ record SavedState(QemuMachine machine, Path directory) {
       GenericLogin.connect(host);
       GenericLogin.require(host.run(WARM_UP, "", _ -> {}), "let a booted node settle");
     }
-    // The connection's end leaves a trace of its own in the node; let it pass.
+    // Let the node finish cleaning up after the closed connection.
     Qemu.pause(Duration.ofSeconds(3));
   }
 

@@ -18,9 +18,9 @@ import java.util.List;
  */
 final class SerialShell implements AutoCloseable {
   /**
-   * Starts it in a node: as a unit of its own, for it outlives the login that started it. The line
-   * passes every byte as it is. With standard error elsewhere the shell does not take itself for
-   * one that a person types at, and prints no prompts.
+   * The script that starts the shell in its own unit, so that it outlives the login. The serial
+   * port is in raw mode. With standard error redirected, the shell is not interactive and prints no
+   * prompts.
    */
   static final String START =
       """
@@ -90,7 +90,7 @@ final class SerialShell implements AutoCloseable {
   }
 
   private Answer run(String script, Instant end, String purpose) {
-    // The brackets make the shell read all of it before it runs any of it.
+    // The parentheses make the shell read the whole script before it runs any of it.
     String request = "(\n" + script + "\n) 2>&1; printf '\\n" + END + "%d\\n' $?\n";
     String output = exchange(request, end, purpose);
     int last = output.lastIndexOf(END);

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 
-/** The files with which ssh(1) finds and knows the nodes of a lab. */
+/** The ssh_config and known_hosts files for the nodes of a lab. */
 final class SshFiles {
   private SshFiles() {}
 
@@ -39,7 +39,7 @@ final class SshFiles {
     Files.writeString(directory.sshConfig(), config);
   }
 
-  /** The port of 127.0.0.1 that leads to the node. */
+  /** The port of 127.0.0.1 that is forwarded to the node's SSH server. */
   static int port(LabDirectory.NodeDirectory node) {
     try {
       return Integer.parseInt(Files.readString(node.sshPort()).strip());

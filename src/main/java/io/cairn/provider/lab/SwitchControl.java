@@ -26,10 +26,7 @@ import java.util.stream.Stream;
 record SwitchControl(LabDirectory directory) {
   private static final Duration START_LIMIT = Duration.ofSeconds(20);
 
-  /**
-   * Starts it in the background and does not wait; in a session of its own: Ctrl-C at the terminal
-   * is not for it.
-   */
+  /** Starts the switch in the background, in its own session so that Ctrl-C does not reach it. */
   void start(List<LabVmSpec> vms) throws IOException {
     Directories.remove(directory.sockets());
     Directories.createPrivate(directory.sockets());
@@ -82,7 +79,7 @@ record SwitchControl(LabDirectory directory) {
         .collect(Collectors.joining(File.pathSeparator));
   }
 
-  /** Waits until its ports and its control socket are there. */
+  /** Waits until the switch's ports and control socket exist. */
   void awaitControl() {
     Instant end = Instant.now().plus(START_LIMIT);
     while (!Files.exists(directory.switchControl())) {
@@ -94,7 +91,7 @@ record SwitchControl(LabDirectory directory) {
     }
   }
 
-  /** Whether it serves. */
+  /** Whether the switch answers on its control socket. */
   boolean isRunning() {
     try {
       ask("show");

@@ -11,8 +11,8 @@ import java.nio.file.Path;
  * The lab's switch as a program of its own: it outlives the command that started it.
  *
  * <p>Arguments: {@code -pidfile FILE PORTS CONTROL LAB SOCKETS NODE...}; PORTS lists {@code SOCKET
- * NODE NETWORK} on each line, LAB and SOCKETS are the lab's directories. The nodes' BMC and their
- * reset lines are in it.
+ * NODE NETWORK} on each line, LAB and SOCKETS are the lab's directories. The process also runs the
+ * nodes' BMC and their reset lines.
  */
 final class SwitchMain {
   private SwitchMain() {}

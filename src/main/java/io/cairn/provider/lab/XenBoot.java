@@ -19,7 +19,7 @@ import java.util.zip.GZIPInputStream;
  *     space (hw/i386/multiboot.c)
  */
 record XenBoot(BootDisk disk, Path links) {
-  /** The arguments that boot the node as it is now, from those without Xen. */
+  /** Adapts the boot arguments to Xen, if the node's /boot has it. */
   List<String> over(List<String> arguments, String kernel) throws IOException {
     Optional<String> packed =
         disk.names().stream()
@@ -48,7 +48,7 @@ record XenBoot(BootDisk disk, Path links) {
     return changed;
   }
 
-  /** Makes the links of the last boot again, in a new directory of sockets. */
+  /** Recreates the symbolic links of the last boot in a new socket directory. */
   void relink() throws IOException {
     link(disk.directory().resolve("vmlinuz"));
     link(disk.initrd());

@@ -8,12 +8,12 @@ import java.util.List;
  * The OpenStack account with which the instances fence each other. fence_openstack(8) accepts only
  * names, and neither regions nor application credentials.
  *
- * @param url where Keystone answers
- * @param domain that of the project
- * @param userDomain that of users
+ * @param url Keystone's URL
+ * @param domain the project's domain
+ * @param userDomain the users' domain
  */
 record Account(String url, String project, String domain, String userDomain) {
-  /** The domain that every cloud begins with, by its id and its name (keystone-manage(1)). */
+  /** The ID and name of every cloud's initial domain (keystone-manage(1)). */
   private static final String FIRST_ID = "default";
 
   private static final String FIRST = "Default";

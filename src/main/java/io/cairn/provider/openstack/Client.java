@@ -17,14 +17,14 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /**
- * openstack(1), as a person would type it.
+ * The openstack(1) command-line client.
  *
  * @param cloud the name in clouds.yaml
  */
 record Client(String cloud) {
   private static final String OUTPUT = "$(";
 
-  /** Each client starts for a second: a few at a time. */
+  /** The number of concurrent clients; each takes a second to start. */
   private static final int AT_ONCE = 4;
 
   /** The whole command line. */
@@ -48,7 +48,10 @@ record Client(String cloud) {
         + run(whole.subList(argv(List.of()).size(), whole.size())).strip();
   }
 
-  /** Its output; throws {@link CloudFailure} with the client's message on failure. */
+  /**
+   * Runs the command and returns its output; throws {@link CloudFailure} with the client's message
+   * on failure.
+   */
   String run(List<String> command) {
     List<String> argv = argv(command).stream().map(this::expanded).toList();
     try {
@@ -81,7 +84,7 @@ record Client(String cloud) {
     }
   }
 
-  /** The same as JSON. */
+  /** Runs the command, and parses its JSON output. */
   JsonNode ask(List<String> command) {
     List<String> whole = new ArrayList<>(command);
     whole.addAll(List.of("-f", "json"));
@@ -92,7 +95,7 @@ record Client(String cloud) {
     }
   }
 
-  /** The same for several questions at a time. */
+  /** Runs several commands concurrently, and parses their JSON output. */
   <K> Map<K, JsonNode> askAll(Map<K, List<String>> commands) {
     Map<K, JsonNode> said = new LinkedHashMap<>();
     try (ExecutorService pool = Executors.newFixedThreadPool(AT_ONCE)) {

@@ -26,7 +26,7 @@ record CloudFacts(
     boolean isRouted,
     List<JsonNode> rules,
     Map<String, JsonNode> pairs) {
-  /** What becomes of a machine or a volume that the cloud is at. */
+  /** The final status of an instance or volume, by transitional status. */
   private static final Map<String, String> ENDS =
       Map.of("BUILD", "ACTIVE", "creating", "available", "attaching", "in-use");
 
@@ -53,12 +53,15 @@ record CloudFacts(
       this.limit = limit;
     }
 
-    /** What {@code openstack quota show} calls the limit of a project; users have keys. */
+    /**
+     * The name of the project's limit in {@code openstack quota show}; empty for key pairs, which
+     * belong to users.
+     */
     Optional<String> limit() {
       return Optional.of(limit).filter(name -> !name.isEmpty());
     }
 
-    /** As the client names it. */
+    /** The client's command words for this kind. */
     List<String> words() {
       return List.of(word.split(" "));
     }
@@ -74,7 +77,7 @@ record CloudFacts(
     pairs = Map.copyOf(pairs);
   }
 
-  /** Asks for all of it. */
+  /** Queries all of the cluster's resources. */
   static CloudFacts ask(Client client, ResourceNames names) {
     Map<Kind, Map<String, JsonNode>> rows = new EnumMap<>(Kind.class);
     Map<Kind, List<String>> listings = new EnumMap<>(Kind.class);
@@ -137,7 +140,7 @@ record CloudFacts(
         .map(fixed -> fixed.path("ip_address").asText());
   }
 
-  /** The address by which a port is reached from outside. */
+  /** The OpenStack floating IP that is associated with a port. */
   Optional<String> floating(String port) {
     String id = row(Kind.PORT, port).map(row -> text(row, "ID")).orElse("none");
     return all(Kind.FLOATING_IP).stream()
@@ -153,7 +156,7 @@ record CloudFacts(
         .toList();
   }
 
-  /** Whether the security group has an incoming rule with that in that column. */
+  /** Whether the security group has an ingress rule with that value in that column. */
   boolean letsIn(String column, String value) {
     return rules.stream()
         .filter(rule -> text(rule, "Direction").equals("ingress"))

@@ -18,7 +18,7 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
     return new ResourceNames(cluster);
   }
 
-  /** The nodes that are its servers, in the order of the file. */
+  /** The nodes that are cloud instances, in file order. */
   static List<Node> machines(Cluster cluster) {
     return cluster.nodes().values().stream().filter(node -> node.machine().isPresent()).toList();
   }
@@ -209,7 +209,7 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
             });
   }
 
-  /** The nodes that are not there yet. */
+  /** The nodes whose instances do not exist yet. */
   static List<NodeName> missing(Cluster cluster, CloudFacts facts) {
     return machines(cluster).stream()
         .map(Node::name)

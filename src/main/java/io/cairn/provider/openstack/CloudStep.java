@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * One operation in the cloud.
  *
- * @param says one sentence: what it does
- * @param command what a person would type after {@code openstack}
- * @param until what is waited for afterwards
+ * @param says a one-sentence description
+ * @param command the arguments of {@code openstack}
+ * @param until its completion criterion
  */
 record CloudStep(String says, List<String> command, Until until) {
   CloudStep {
@@ -23,14 +23,14 @@ record CloudStep(String says, List<String> command, Until until) {
     record Status(CloudFacts.Kind kind, String name, String status) implements Until {}
   }
 
-  /** Whether it is done to a machine that runs. */
+  /** Whether the step needs a running instance. */
   boolean needsMachine() {
     return command.subList(0, 2).equals(List.of("server", "add"));
   }
 
-  /** As in a plan: {@code +} makes something, {@code ~} changes it, {@code -} takes it away. */
+  /** The plan symbol: {@code +} creates, {@code ~} changes, {@code -} deletes. */
   String mark() {
-    // the last word is a name, which may be called as it likes
+    // the last word is an arbitrary name, not a verb
     List<String> words = command.subList(0, command.size() - 1);
     if (words.contains("delete") || words.contains("remove")) {
       return "-";
@@ -38,7 +38,7 @@ record CloudStep(String says, List<String> command, Until until) {
     return words.contains("set") || words.contains("unset") ? "~" : "+";
   }
 
-  /** Whether there is one more of that kind afterwards. */
+  /** Whether the step creates a resource of that kind. */
   boolean makes(CloudFacts.Kind kind) {
     int words = kind.words().size();
     return command.size() > words
@@ -46,7 +46,7 @@ record CloudStep(String says, List<String> command, Until until) {
         && command.get(words).equals("create");
   }
 
-  /** What stands behind an option that the command has. */
+  /** The value of an option, which the command must have. */
   String option(String name) {
     return command.get(command.indexOf(name) + 1);
   }

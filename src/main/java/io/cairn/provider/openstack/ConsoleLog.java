@@ -11,7 +11,7 @@ public record ConsoleLog(String text) {
   private static final String BEGIN = "-----BEGIN SSH HOST KEY KEYS-----";
   private static final String END = "-----END SSH HOST KEY KEYS-----";
 
-  /** Those that cloud-init prints at the first boot (its tools/write-ssh-key-fingerprints). */
+  /** The host keys that cloud-init prints at first boot (its tools/write-ssh-key-fingerprints). */
   public List<HostKey> hostKeys() {
     int begin = text.lastIndexOf(BEGIN);
     int end = text.lastIndexOf(END);
@@ -25,7 +25,7 @@ public record ConsoleLog(String text) {
     return text.contains("Cloud-init v.");
   }
 
-  /** Whether no keys are to come any more. */
+  /** Whether cloud-init has finished, so that no more keys will appear. */
   public boolean hasFinished() {
     return text.lines()
         .anyMatch(line -> line.contains("Cloud-init v.") && line.contains(" finished at "));

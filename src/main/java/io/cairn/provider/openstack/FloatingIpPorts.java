@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The Neutron ports of addresses that move between instances. Each address has an unattached port,
- * which reserves it, can have an OpenStack floating IP, and records which addresses Cairn allowed.
- * The instances' own ports allow the address as well (Neutron's manual, "Virtual IPs").
+ * The Neutron ports of floating IPs (VIPs). Each address has an unattached port, which reserves it,
+ * can have an OpenStack floating IP, and records which addresses Cairn allowed. The instances' own
+ * ports allow the address as well (Neutron's manual, "Virtual IPs").
  */
 record FloatingIpPorts(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts) {
   private ResourceNames names() {
@@ -115,7 +115,7 @@ record FloatingIpPorts(Cluster cluster, Provider.OpenStack cloud, CloudFacts fac
     return outside;
   }
 
-  /** As a new port takes them. */
+  /** The allowed-address options for creating a port. */
   List<String> options() {
     return layers().stream()
         .flatMap(layer -> Stream.of("--allowed-address", layer.pair()))

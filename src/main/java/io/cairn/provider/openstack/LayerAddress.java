@@ -41,13 +41,13 @@ record LayerAddress(
     };
   }
 
-  /** Whether this is what lets it through a port. */
+  /** Whether that allowed address pair covers this address. */
   boolean isIn(JsonNode pair) {
     return CloudFacts.text(pair, "ip_address").equals(address.toString())
         && hardwareAddress.map(CloudFacts.text(pair, "mac_address")::equals).orElse(true);
   }
 
-  /** As a port takes it for what it lets through (openstack(1), port set). */
+  /** The value for a port's {@code --allowed-address} (openstack(1), port set). */
   String pair() {
     return "ip-address=" + address + hardwareAddress.map(mac -> ",mac-address=" + mac).orElse("");
   }

@@ -44,7 +44,7 @@ public final class OpenStackCloud {
     this.facts = facts;
   }
 
-  /** Asks the cloud; empty where the file names none. */
+  /** Queries the cloud; empty if the file declares none. */
   public static Optional<OpenStackCloud> ask(Cluster cluster) {
     return cluster
         .provider()
@@ -60,10 +60,9 @@ public final class OpenStackCloud {
   }
 
   /**
-   * One thing to do, in words and as a command.
+   * An operation in the cloud, with its description and command.
    *
-   * @param mark as in a plan: {@code +} makes something, {@code ~} changes it, {@code -} takes it
-   *     away
+   * @param mark the plan symbol: {@code +} creates, {@code ~} changes, {@code -} deletes
    */
   public record Task(String mark, String says, List<String> command) {
     public Task {
@@ -76,7 +75,7 @@ public final class OpenStackCloud {
   public interface Listener {
     void begins(Task task);
 
-    /** It is over: empty where it was done, else why not. */
+    /** Called when a task ends; {@code failure} is empty on success. */
     default void ends(Task task, Duration took, Optional<String> failure) {}
   }
 
@@ -118,7 +117,7 @@ public final class OpenStackCloud {
     return planner.steps(publicKey());
   }
 
-  /** A resource that the cloud failed to build still exists, and is in the way. */
+  /** Rejects a resource in the error state: it still exists, and blocks its own recreation. */
   private void mustBeSound(CloudFacts.Kind kind) {
     for (JsonNode row : facts.all(kind)) {
       if (CloudFacts.text(row, "Status").equalsIgnoreCase("error")) {
@@ -168,17 +167,17 @@ public final class OpenStackCloud {
     }
   }
 
-  /** Whether a disk that is there is to become larger. */
+  /** Whether an existing volume will be enlarged. */
   public boolean enlarges() {
     return new Volumes(cluster, facts).growth() > 0;
   }
 
-  /** The nodes that are not there yet. */
+  /** The nodes whose instances do not exist yet. */
   public List<NodeName> absent() {
     return CloudPlanner.missing(cluster, facts);
   }
 
-  /** Does all that is missing, but takes nothing away. */
+  /** Creates and updates the missing resources, without releasing former addresses. */
   public void make(Listener listener) {
     List<CloudStep> steps = steps();
     facts.unfinished().forEach(this::await);
@@ -190,12 +189,12 @@ public final class OpenStackCloud {
     run(former(), listener);
   }
 
-  /** Takes away all that is the cluster's. */
+  /** Deletes all of the cluster's resources. */
   public void remove(Listener listener) {
     run(planner().removal(), listener);
   }
 
-  /** Machines start at the same time, and are waited for when one is needed. */
+  /** Runs the steps. Instances start in parallel, and are awaited when a step needs one. */
   private void run(List<CloudStep> steps, Listener listener) {
     List<Until.Status> starting = new ArrayList<>();
     for (CloudStep step : steps) {
@@ -264,7 +263,7 @@ public final class OpenStackCloud {
             .formatted(wanted.name(), status, LONGEST.toMinutes(), wanted.status()));
   }
 
-  /** How the machines that are there are reached. */
+  /** The connection details of the existing instances. */
   public Map<NodeName, ProvisionedNode> made() {
     Map<NodeName, ProvisionedNode> made = new LinkedHashMap<>();
     ResourceNames names = new ResourceNames(cluster);
@@ -289,7 +288,7 @@ public final class OpenStackCloud {
     return made;
   }
 
-  /** That of the node's instance; {@link CloudFailure} where the cloud does not show it. */
+  /** The console log of the node's instance; throws {@link CloudFailure} if it is unavailable. */
   public ConsoleLog console(NodeName node) {
     return new ConsoleLog(client.run(List.of("console", "log", "show", server(node))));
   }
@@ -319,7 +318,7 @@ public final class OpenStackCloud {
     return new FloatingIpPorts(cluster, cloud, facts).outside();
   }
 
-  /** The key by which this user logs in elsewhere, too. */
+  /** The declared public key file, or else the user's default one. */
   private String publicKey() {
     Path home = Path.of(System.getProperty("user.home"));
     Path directory = home.resolve(".ssh");

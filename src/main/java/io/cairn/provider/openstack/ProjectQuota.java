@@ -14,14 +14,13 @@ import java.util.stream.Stream;
 /**
  * The quota of a project, and its usage.
  *
- * @param limits by the names that {@code openstack quota show} has for them; below zero there is
- *     none
- * @param used the same of what is there, as far as it is known
+ * @param limits by their names in {@code openstack quota show}; negative means unlimited
+ * @param used the known usage, by the same names
  */
 record ProjectQuota(Map<String, Long> limits, Map<String, Long> used) {
   /**
-   * What {@code openstack limits show --absolute} calls them, without underscores and in small
-   * letters: version 6 says totalRAMUsed, version 7 total_ram_used.
+   * The names of the usage counters in {@code openstack limits show --absolute}, in lower case and
+   * without underscores: client version 6 prints totalRAMUsed, version 7 total_ram_used.
    */
   private static final Map<String, String> COUNTED =
       Map.of(
@@ -37,7 +36,7 @@ record ProjectQuota(Map<String, Long> limits, Map<String, Long> used) {
     used = Map.copyOf(used);
   }
 
-  /** Asks for it; of Neutron's things the client tells no numbers, so they are listed. */
+  /** Queries the quota. The client reports no usage for Neutron, so its resources are listed. */
   static ProjectQuota ask(Client client, QuotaDemand needs) {
     String project =
         client.run(List.of("token", "issue", "-f", "value", "-c", "project_id")).strip();
@@ -60,9 +59,9 @@ record ProjectQuota(Map<String, Long> limits, Map<String, Long> used) {
   }
 
   /**
-   * From what the client said.
+   * Parses the client's output.
    *
-   * @param listed what is there of each thing that nobody counts for us
+   * @param listed the listings of the resources that have no usage counter
    */
   static ProjectQuota of(JsonNode limits, JsonNode used, Map<String, JsonNode> listed) {
     Map<String, Long> all = new LinkedHashMap<>();
@@ -74,7 +73,7 @@ record ProjectQuota(Map<String, Long> limits, Map<String, Long> used) {
     return new ProjectQuota(numbers(limits), all);
   }
 
-  /** From version 6 of the client an object, from version 7 rows with a name and a number. */
+  /** Parses an object (client version 6), or rows of a name and a number (version 7). */
   private static Map<String, Long> numbers(JsonNode said) {
     Map<String, Long> numbers = new LinkedHashMap<>();
     if (said.isArray()) {
@@ -97,7 +96,7 @@ record ProjectQuota(Map<String, Long> limits, Map<String, Long> used) {
     return name.replace("_", "").toLowerCase(Locale.ROOT);
   }
 
-  /** Each limit that is too low, in a line of its own. */
+  /** The limits that are too low, one per line. */
   List<String> lacking(SequencedMap<String, Long> needs) {
     List<String> lacking = new ArrayList<>();
     needs.forEach(

@@ -14,10 +14,10 @@ import java.util.function.Function;
  */
 record QuotaDemand(SequencedMap<String, Long> all) {
   /**
-   * Counts it.
+   * Computes the demand of the steps.
    *
-   * @param larger by how many GiB volumes that are there will grow
-   * @param flavors what the cloud says of each size of machine
+   * @param larger the growth of existing volumes in GiB
+   * @param flavors the cloud's description of each flavor
    */
   static QuotaDemand of(List<CloudStep> steps, long larger, Function<String, JsonNode> flavors) {
     SequencedMap<String, Long> all = new LinkedHashMap<>();

@@ -13,12 +13,15 @@ import java.util.Optional;
 record ResourceNames(Cluster cluster) {
   private static final String OUTSIDE = "address ";
 
-  /** That of everything there is one of, and the tag of what can have one. */
+  /** The name of every singleton resource, and the tag of those that support tags. */
   String all() {
     return "cairn-" + cluster.name();
   }
 
-  /** Servers are called as the nodes, for that becomes their host name. */
+  /**
+   * The name of a node's port. The instance itself has the node's name, which becomes its host
+   * name.
+   */
   String port(NodeName node) {
     return all() + "-" + node;
   }
@@ -27,12 +30,12 @@ record ResourceNames(Cluster cluster) {
     return port(node) + "-" + disk;
   }
 
-  /** The port that keeps an address which moves; no node is called as an address. */
+  /** The name of the port that reserves a floating IP; no node name looks like an address. */
   String address(String address) {
     return all() + "-" + address;
   }
 
-  /** The address, where that is the name of such a port. */
+  /** The floating IP that a port of that name reserves, if any. */
   Optional<String> movingAddress(String port) {
     return Optional.of(port)
         .filter(name -> name.startsWith(all() + "-"))
@@ -40,13 +43,13 @@ record ResourceNames(Cluster cluster) {
         .filter(rest -> IpAddress.parse(rest).isPresent());
   }
 
-  /** Whether the file has such an address, or a port still keeps one. */
+  /** Whether the file declares a floating IP, or a port still reserves one. */
   boolean hasMovingAddresses(Collection<String> ports) {
     return LayerAddress.all(cluster).findAny().isPresent()
         || ports.stream().anyMatch(port -> movingAddress(port).isPresent());
   }
 
-  /** How the address for the outside of such a layer is described: it has no name. */
+  /** The description that identifies a layer's OpenStack floating IP, which has no name. */
   static String outside(LayerName layer) {
     return OUTSIDE + layer;
   }
@@ -56,8 +59,8 @@ record ResourceNames(Cluster cluster) {
   }
 
   /**
-   * Whether it was made for this cluster: another one's name may begin as this one's, so the name
-   * of a volume does not tell.
+   * Whether the resource belongs to this cluster. A volume's name is not enough, since another
+   * cluster's name may have this one's as a prefix.
    */
   boolean isOwn(Kind kind, JsonNode row) {
     String name = CloudFacts.text(row, "Name");

@@ -119,7 +119,7 @@ record SecurityGroupRules(Cluster cluster, CloudFacts facts) {
     return new CloudStep(says, command, new Until.Returned());
   }
 
-  /** SSH, and what the services answer at. */
+  /** The ports of SSH and of the services. */
   private SequencedSet<Integer> ports() {
     SequencedSet<Integer> ports = new LinkedHashSet<>(List.of(SSH));
     for (Layer layer : cluster.layers().values()) {

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The data disks of the machines. */
+/** The data volumes of the instances. */
 record Volumes(Cluster cluster, CloudFacts facts) {
   private static final long GIB = 1L << 30;
 
@@ -43,7 +43,8 @@ record Volumes(Cluster cluster, CloudFacts facts) {
                     CloudStep.of(
                         "Enlarge %s on %s from %d to %d GiB"
                             .formatted(disk, node.name(), has, wanted),
-                        // a volume in use grows since this version (Cinder, API microversions)
+                        // extending an attached volume needs this version (Cinder, API
+                        // microversions)
                         "--os-volume-api-version",
                         "3.42",
                         "volume",
@@ -55,7 +56,7 @@ record Volumes(Cluster cluster, CloudFacts facts) {
             });
   }
 
-  /** Clouds sell whole ones. */
+  /** Rounds up, since volume sizes are whole GiB. */
   static long gibibytes(Size size) {
     return Math.ceilDiv(size.bytes(), GIB);
   }
@@ -74,7 +75,7 @@ record Volumes(Cluster cluster, CloudFacts facts) {
     }
   }
 
-  /** The disks that the file has smaller than they are: no cloud shrinks a volume. */
+  /** The volumes that are larger than declared: no cloud can shrink a volume. */
   List<String> tooLarge() {
     List<String> larger = new ArrayList<>();
     for (Node node : CloudPlanner.machines(cluster)) {
@@ -95,7 +96,7 @@ record Volumes(Cluster cluster, CloudFacts facts) {
     return larger;
   }
 
-  /** By how many GiB those grow that are there. */
+  /** The total growth of the existing volumes in GiB. */
   long growth() {
     long growth = 0;
     for (Node node : CloudPlanner.machines(cluster)) {

@@ -1,11 +1,11 @@
 package io.cairn.provider.lab.ethernet;
 
 /**
- * An Ethernet frame as QEMU hands it over, without checksum.
+ * An Ethernet frame as QEMU sends it, without checksum.
  *
  * @param bytes from the destination address on; never changed after it was read
  */
-@SuppressWarnings("ArrayRecordComponent") // identity is all that is asked of a frame
+@SuppressWarnings("ArrayRecordComponent") // frames are only compared by identity
 record EthernetFrame(byte[] bytes) {
   private static final int ADDRESS_BYTES = 6;
   private static final long GROUP_BIT = 1L << 40;
@@ -23,7 +23,7 @@ record EthernetFrame(byte[] bytes) {
     return address(ADDRESS_BYTES);
   }
 
-  /** Whether that address is one of many: broadcast or multicast (IEEE 802, I/G bit). */
+  /** Whether that is a broadcast or multicast address (IEEE 802, I/G bit). */
   boolean isGroup(long address) {
     return (address & GROUP_BIT) != 0;
   }

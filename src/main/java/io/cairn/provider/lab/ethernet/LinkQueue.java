@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** One direction of a link: what enters it comes out in the same order, later, or never. */
+/** One direction of a link, which delays or drops frames but never reorders them. */
 final class LinkQueue {
-  // what waits before a narrow line is dropped beyond this, as a router's buffer does
+  // the queue limit of a rate-limited link; further frames are dropped, as by a router
   private static final Duration MOST_WAITING = Duration.ofMillis(500);
 
   private final RandomGenerator chance;
@@ -17,10 +17,10 @@ final class LinkQueue {
   }
 
   /**
-   * Takes a frame.
+   * Enqueues a frame.
    *
-   * @param now in nanoseconds, of a clock that only goes forward
-   * @return after what time it comes out; empty where it is lost
+   * @param now a monotonic time in nanoseconds
+   * @return the frame's delay; empty if it is dropped
    */
   synchronized Optional<Duration> take(int bytes, LinkState state, long now) {
     return switch (state) {
@@ -41,7 +41,7 @@ final class LinkQueue {
     if (begins - now > MOST_WAITING.toNanos()) {
       return Optional.empty();
     }
-    // bits over Mbit/s are microseconds
+    // bits divided by Mbit/s give microseconds
     freeAt = begins + bytes * 8_000L / slow.rate().getAsInt();
     return Optional.of(slow.delay().plusNanos(freeAt - now));
   }

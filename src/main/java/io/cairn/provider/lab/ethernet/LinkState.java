@@ -28,16 +28,16 @@ public sealed interface LinkState {
   /**
    * A link with delay, loss and limited bandwidth, like a WAN link.
    *
-   * @param delay one way; the round trip gets twice as long. At most 10 s
-   * @param loss of a hundred frames in one direction; below 100
-   * @param rate in Mbit/s, of each direction and all networks together; empty where it has no limit
+   * @param delay the one-way delay, at most 10 s; it counts twice in a round trip
+   * @param loss in percent, per direction; below 100
+   * @param rate in Mbit/s, per direction, for all networks together; empty if unlimited
    */
   record Slow(Duration delay, double loss, OptionalInt rate) implements LinkState {
     private static final Duration MOST = Duration.ofSeconds(10);
     private static final Pattern WORDS =
         Pattern.compile("delay (\\d+)(?: loss (\\d+(?:\\.\\d+)?))?(?: rate (\\d+))?");
 
-    /** Refuses what no line on earth has. */
+    /** Rejects values that are out of range. */
     public Slow {
       if (delay.isNegative() || delay.compareTo(MOST) > 0) {
         throw new LabFailure("A delay is between 0 and 10000 ms, not " + delay.toMillis() + " ms.");
@@ -73,10 +73,10 @@ public sealed interface LinkState {
     }
   }
 
-  /** As the switch's control connection has it, as in {@code delay 50 loss 0.5 rate 10}. */
+  /** The state in the switch's control protocol, as in {@code delay 50 loss 0.5 rate 10}. */
   String words();
 
-  /** Reads {@link #words}. */
+  /** Parses {@link #words}. */
   static LinkState parse(String words) {
     Matcher slow = Slow.WORDS.matcher(words);
     if (slow.matches()) {

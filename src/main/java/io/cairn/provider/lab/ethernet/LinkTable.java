@@ -26,12 +26,11 @@ public final class LinkTable {
   private final Map<Pair, LinkState> states = new ConcurrentHashMap<>();
   private final Map<String, LinkQueue> lanes = new ConcurrentHashMap<>();
 
-  /** How frames between the two fare, in both directions. */
+  /** The state of the link between two nodes, in both directions. */
   LinkState between(String one, String other) {
     return states.getOrDefault(Pair.of(one, other), new LinkState.Up());
   }
 
-  /** Sets it. */
   void set(String one, String other, LinkState state) {
     if (state instanceof LinkState.Up) {
       states.remove(Pair.of(one, other));
@@ -50,9 +49,9 @@ public final class LinkTable {
   }
 
   /**
-   * A frame of so many bytes passes from one to the other.
+   * Passes a frame of that size from one node to the other.
    *
-   * @return after what time it comes out; empty where it is lost
+   * @return the frame's delay; empty if it is dropped
    */
   Optional<Duration> pass(String from, String to, int bytes) {
     return lanes

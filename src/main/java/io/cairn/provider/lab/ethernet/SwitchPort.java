@@ -19,9 +19,9 @@ import java.util.function.BiConsumer;
 /**
  * One port of the switch: the unix socket of one NIC of one node.
  *
- * <p>On the socket each frame follows its length, four bytes, the highest first (QEMU,
- * net/stream.c). What a node does not take in time is dropped, as a switch does: one that hangs
- * must not hold up the others.
+ * <p>On the socket each frame is preceded by its length in four big-endian bytes (QEMU,
+ * net/stream.c). Frames that a node does not read in time are dropped, so that a hung node cannot
+ * stall the others.
  */
 public final class SwitchPort {
   /** As much as a link of 100 Mbit/s carries in half a second. */
@@ -51,12 +51,12 @@ public final class SwitchPort {
     return network;
   }
 
-  /** Whether a node is at the other end. */
+  /** Whether a node's QEMU is connected. */
   boolean isConnected() {
     return isConnected;
   }
 
-  /** A frame that leaves at a time; of those due at once, the first come. */
+  /** A frame with its delivery time; ties are delivered in order of arrival. */
   private record Due(EthernetFrame frame, long nanos, long order) implements Delayed {
     @Override
     public long getDelay(TimeUnit unit) {
@@ -71,7 +71,7 @@ public final class SwitchPort {
     }
   }
 
-  /** Hands the frame to the node after that time; drops it when too much waits already. */
+  /** Delivers the frame to the node after that delay, or drops it if the queue is full. */
   void deliver(EthernetFrame frame, Duration after) {
     int length = frame.bytes().length;
     if (!isConnected) {
@@ -84,7 +84,7 @@ public final class SwitchPort {
     waiting.put(new Due(frame, System.nanoTime() + after.toNanos(), order.incrementAndGet()));
   }
 
-  /** Serves one connection after the other: the node's QEMU comes and goes. */
+  /** Serves successive connections, since the node's QEMU may be restarted. */
   void serve(ServerSocketChannel server) {
     while (true) {
       try (SocketChannel channel = server.accept()) {
@@ -121,7 +121,7 @@ public final class SwitchPort {
         }
       }
     } catch (EOFException _) {
-      // its QEMU ended
+      // the node's QEMU has exited
     } catch (IOException e) {
       System.err.println(node + " in " + network + ": " + e.getMessage());
     }
@@ -139,7 +139,7 @@ public final class SwitchPort {
         }
       }
     } catch (InterruptedException | IOException _) {
-      // the connection's end; its reader says why
+      // the connection is closed; its reader reports the reason
     }
   }
 }

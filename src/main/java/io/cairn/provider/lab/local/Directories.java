@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 public final class Directories {
   private Directories() {}
 
-  /** Creates a directory that only this user can enter, also where others could come first. */
+  /** Creates a directory that only this user can enter; fails if another user created it first. */
   public static void createPrivate(Path directory) throws IOException {
     Files.createDirectories(directory.getParent());
     Files.createDirectory(
@@ -21,7 +21,7 @@ public final class Directories {
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
   }
 
-  /** Removes it with everything in it; nothing happens where nothing is. Links are not followed. */
+  /** Removes the directory recursively if it exists, without following symbolic links. */
   public static void remove(Path directory) throws IOException {
     if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
       return;
@@ -35,7 +35,7 @@ public final class Directories {
     }
   }
 
-  /** The names of its entries, sorted; none where it is missing. */
+  /** The sorted names of the directory's entries; empty if it does not exist. */
   public static List<String> names(Path directory) {
     if (!Files.exists(directory)) {
       return List.of();
@@ -47,7 +47,7 @@ public final class Directories {
     }
   }
 
-  /** Copies it with everything in it; holes in files stay holes. */
+  /** Copies the directory recursively, keeping files sparse. */
   public static void copy(Path directory, Path copy) {
     LocalCommand.of(
             "cp",
@@ -59,7 +59,7 @@ public final class Directories {
         .require("copy " + directory);
   }
 
-  /** The disk space that it takes. */
+  /** The directory's disk usage in bytes. */
   public static long bytes(Path directory) {
     String said =
         LocalCommand.of("du", "--summarize", "--block-size=1", directory.toString())

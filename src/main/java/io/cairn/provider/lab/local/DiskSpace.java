@@ -10,7 +10,7 @@ public final class DiskSpace {
   private DiskSpace() {}
 
   /**
-   * Fails when there is too little.
+   * Fails if the directory has too little free space.
    *
    * @param purpose for the message, as in {@code build the node image}
    */

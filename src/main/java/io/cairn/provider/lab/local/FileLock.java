@@ -16,9 +16,9 @@ public final class FileLock implements AutoCloseable {
   }
 
   /**
-   * Waits until nobody else holds it.
+   * Acquires the lock, waiting if necessary.
    *
-   * @param whileWaiting run once when someone else does
+   * @param whileWaiting called once if another process holds the lock
    */
   public static FileLock hold(Path file, Runnable whileWaiting) {
     try {
@@ -35,7 +35,7 @@ public final class FileLock implements AutoCloseable {
     }
   }
 
-  /** Takes it if nobody else holds it. */
+  /** Acquires the lock if it is free. */
   public static Optional<FileLock> ifFree(Path file) {
     try {
       Files.createDirectories(file.getParent());

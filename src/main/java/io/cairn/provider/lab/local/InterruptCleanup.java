@@ -30,8 +30,8 @@ public final class InterruptCleanup implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException _) {
-      // Too late: the interruption has come, and the hook is at work. Cairn ends with it; whoever
-      // went on until then would only complain of what is being ended.
+      // The shutdown hook is already running, and Cairn exits when it finishes. Block until then:
+      // continuing would only report errors about the processes being ended.
       while (!(Thread.currentThread() instanceof Hook)) {
         LockSupport.park();
       }

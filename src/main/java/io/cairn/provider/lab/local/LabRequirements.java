@@ -15,7 +15,7 @@ public final class LabRequirements {
   private static final SequencedMap<String, String> PACKAGES_BY_PROGRAM = packages();
   private static final Path KEYRING = Path.of("/usr/share/keyrings/debian-archive-keyring.gpg");
 
-  /** How long another installer of this computer, as unattended-upgrades, is waited for. */
+  /** The time to wait for another installer, such as unattended-upgrades. */
   private static final int LOCK_SECONDS = 600;
 
   private LabRequirements() {}
@@ -38,7 +38,7 @@ public final class LabRequirements {
    * Installs the missing packages, as root or with sudo. If it cannot, it fails with the command to
    * run.
    *
-   * @param locks a directory of the user's: of two labs that start at once, one installs
+   * @param locks the user's lock directory, so that only one of two concurrent labs installs
    */
   public static void require(Path locks, Consumer<String> progress) {
     if (!isRoot()) {

@@ -19,7 +19,7 @@ public record LocalCommand(List<String> argv) {
   /** The exit status and the combined output of a program. */
   public record Result(int status, String output) {}
 
-  /** Runs it; its lines go to {@code line} while it runs. */
+  /** Runs the command, and passes each output line to {@code line}. */
   public Result run(Consumer<String> line) {
     try {
       Process process = new ProcessBuilder(argv).redirectErrorStream(true).start();
@@ -44,13 +44,13 @@ public record LocalCommand(List<String> argv) {
     }
   }
 
-  /** A program that went into the background is none of the tree, and goes on. */
+  /** Ends the process and its descendants; a daemonized process is not one, and keeps running. */
   private static void endTree(Process process) {
     process.descendants().forEach(ProcessHandle::destroy);
     process.destroy();
   }
 
-  /** Runs it, and fails with its words unless it succeeds. */
+  /** Runs the command, and fails with its output unless it succeeds. */
   public String require(String purpose) {
     Result result = run(_ -> {});
     if (result.status() != 0) {
@@ -82,7 +82,7 @@ public record LocalCommand(List<String> argv) {
     }
   }
 
-  /** Whether a program of that name is on the search path, or where Debian has it for root. */
+  /** Whether a program of that name is on the search path, or in /usr/sbin or /sbin. */
   static boolean exists(String program) {
     String path = System.getenv().getOrDefault("PATH", "") + ":/usr/sbin:/sbin";
     for (String directory : path.split(":")) {

@@ -17,7 +17,7 @@ public final class Parallel {
     void on(T one) throws IOException;
   }
 
-  /** Waits for all to end; fails with the first failure, the others attached. */
+  /** Waits for all tasks; throws the first failure, with the others attached. */
   public static <T> void run(List<T> all, Work<T> work) throws IOException {
     List<LabFailure> failures = new ArrayList<>();
     try (ExecutorService threads =

@@ -27,7 +27,7 @@ public record Processes(List<ProcessHandle> handles) {
     handles = List.copyOf(handles);
   }
 
-  /** Those whose PID file is in that directory, at any depth. */
+  /** The processes whose PID file is in that directory, at any depth. */
   public static Processes of(Path directory) {
     return new Processes(
         ProcessHandle.allProcesses()
@@ -36,7 +36,7 @@ public record Processes(List<ProcessHandle> handles) {
             .toList());
   }
 
-  /** Those that have a path in that directory among their arguments. */
+  /** The processes with a path in that directory among their arguments. */
   public static Processes naming(Path directory) {
     return new Processes(
         ProcessHandle.allProcesses()
@@ -48,12 +48,12 @@ public record Processes(List<ProcessHandle> handles) {
             .toList());
   }
 
-  /** Whether there is one. */
+  /** Whether any process was found. */
   public boolean any() {
     return !handles.isEmpty();
   }
 
-  /** Ends them at once, as a power cut does, and waits until they are gone. */
+  /** Kills the processes, as a power failure would, and waits until they have exited. */
   public void end() {
     handles.forEach(ProcessHandle::destroyForcibly);
     try {
@@ -68,7 +68,7 @@ public record Processes(List<ProcessHandle> handles) {
     }
   }
 
-  /** Ends them with everything that they started. */
+  /** Kills the processes and their descendants. */
   public void endTrees() {
     List<ProcessHandle> all = new ArrayList<>(handles);
     handles.forEach(handle -> handle.descendants().forEach(all::add));
@@ -88,7 +88,7 @@ public record Processes(List<ProcessHandle> handles) {
       byte[] line = Files.readAllBytes(Path.of("/proc", Long.toString(handle.pid()), "cmdline"));
       return Arrays.asList(new String(line, StandardCharsets.UTF_8).split("\0"));
     } catch (IOException _) {
-      // it ended meanwhile, or is another user's
+      // the process has exited, or belongs to another user
       return List.of();
     }
   }
