@@ -52,7 +52,7 @@ class MachineLabTest {
     BackupPlace.letIn(program, "host2");
     program.cairn("backup", "run", "web", "--lab").exits(0);
     assertThat(program.cairn("backup", "verify", "web", "--lab").exits(0).text())
-        .contains("starting what is in it");
+        .contains("starting the restored copy");
     program
         .cairn("backup", "restore", "web", "--in-place", "--destroy", "web", "--yes", "--lab")
         .exits(0);

@@ -48,7 +48,7 @@ class RebuildLabTest {
             cd /var/lib/cairn/backup
             cp --preserve settings kept
             sed -i "s/^at=.*/at=$(date +%H:%M)/" settings
-            sh /usr/local/lib/cairn/backup.sh due store1 /srv/store1 2>&1 | grep 'what was there before'
+            sh /usr/local/lib/cairn/backup.sh due store1 /srv/store1 2>&1 | grep 'an earlier installation'
             mv kept settings""")
         .exits(0);
     program.cairn("backup", "restore", "--all", "--yes", "--lab").exits(0);

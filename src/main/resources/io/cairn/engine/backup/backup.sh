@@ -1,7 +1,7 @@
 #!/bin/sh
 # shellcheck disable=SC2034,SC2154 # a part of backup.sh, which is also checked as a whole
 
-# What went wrong is kept for 'cairn status'.
+# Saves the error for 'cairn status'.
 fail() {
   printf '%s\n' "$*" | tr -s '\n' ' ' | cut -c 1-300 > "$home/$layer.error"
   echo "$*" >&2
@@ -16,10 +16,10 @@ note_exit() {
 last_lines() { printf '%s\n' "$1" | grep -v '^$' | tail -n 3; }
 try() { said=$("$@" 2>&1) || fail "$(last_lines "$said")"; }
 
-# Two nodes that make it at once would spoil it (restic init): the one that can make a folder there does.
+# Two concurrent runs of restic init would corrupt the repository: the node whose mkdir succeeds initializes it.
 make_place() {
-  # nothing in a bucket can be made by one alone: so the place is made when the access key is given, on one node
-  # (the same on a REST server, which has no directories to make)
+  # a bucket has no exclusive create, so one node initializes the repository when the access key is set
+  # (likewise on a REST server, which has no mkdir)
   case $to in s3:* | rest:*)
     [ "$verb" = bucket ] || fail "there is no repository at $to yet: cairn backup ${access##*/}"
     try at_place init
@@ -30,10 +30,10 @@ make_place() {
     change_folder rmdir || :
     return
   fi
-  progress 'another node is making the place of the backups'
+  progress 'another node is initializing the repository'
   waited=0
   until at_place cat config > /dev/null 2>&1; do
-    [ $waited -lt 24 ] || fail "nobody has made the place of the backups: $(last_lines "$making"); if $folder/.making is there, delete it"
+    [ $waited -lt 24 ] || fail "no node has initialized the repository: $(last_lines "$making"); if $folder/.making exists, delete it"
     waited=$((waited + 1)); sleep 5
   done
 }
@@ -45,27 +45,27 @@ change_folder() {
   esac
 }
 
-# The place is made once. If it is gone later, somebody has to look: a new one would hide that.
+# The repository is initialized once. If it disappears, an administrator must investigate: a new one would hide the loss.
 open_place() {
-  # a lock that a dead node has left is taken away after half an hour
+  # removes a lock left by a dead node once it is half an hour old
   said=$(at_place unlock 2>&1) && { : > "$home/made"; return; }
   case $said in
     *signature* | *'Access Key'* | *Forbidden* | *enied*) fail "$(last_lines "$said")" ;;
     # restic begins with these words whatever the cause, an outage too (cmd/restic/global.go, open)
     *'unable to open config file'*'does not exist'* | *'unable to open config file'*'no such file or directory'*)
-      [ ! -e "$home/made" ] || fail "the backups are gone from $to; if they may begin anew: rm $home/made"
+      [ ! -e "$home/made" ] || fail "the repository at $to has disappeared; to start a new one: rm $home/made"
       make_place
       : > "$home/made" ;;
     *'(401)'*) fail 'the REST server refuses the user or the password: cairn backup login' ;;
     *'wrong password'*)
       # new nodes need the credentials before they can be given the password
       [ "$verb" != bucket ] || return 0
-      fail "the backups at $to have another password; to take them over: cairn backup key --set" ;;
+      fail "the backups at $to have a different password; to adopt them: cairn backup key --set" ;;
     *) fail "$(last_lines "$said")" ;;
   esac
 }
 
-# $last: when the newest complete backup was begun; $newest: the same of all. One from the future does not count: nothing
+# $last: start time of the newest complete backup; $newest: of any backup. One dated in the future is ignored, or no backup
 # would be due until then.
 look() {
   said=$(at_place snapshots --json --host "$cluster" 2> /dev/null) && : > "$home/made" ||
@@ -83,13 +83,13 @@ END
   echo "$ahead" > "$home/$layer.ahead"
 }
 
-# Under a name of its own: restic's forget groups by host and path unless told otherwise, and so keeps each marker.
+# The marker has a unique name: restic's forget groups by host and path by default, and so keeps each marker.
 mark_complete() {
   said=$(echo "$layer" | at_place backup --host "$cluster" --tag "_complete:$run_id" --force \
     --stdin --stdin-filename "complete-$run_id" 2>&1)
 }
 
-# Lists anew: restic leaves out a snapshot that it cannot read (cmd/restic/find.go), and without its marker a good backup
+# Lists again, strictly: restic omits a snapshot that it cannot read (cmd/restic/find.go), and without its marker a good backup
 # would be deleted as incomplete.
 list_all() {
   said=$(at_once snapshots --json --host "$cluster" 2> "$run/$layer.unlisted") &&
@@ -97,7 +97,7 @@ list_all() {
   index_snapshots
 }
 
-# Markers whose backups are gone. A new one may have been listed without its backup.
+# Deletes orphaned markers, except recent ones: those may have been listed without their backup.
 forget_markers() {
   list_all || return 1
   unused=$(printf '%s\n' "$snapshots" | awk -v before=$((now - 86400)) '
@@ -128,15 +128,15 @@ END
     forget_markers
 } > "$out" 2>&1
 
-# Deleting needs the place for itself, and reads the list of all files: once a day is enough.
+# Pruning needs the exclusive lock and reads the list of all files: once a day is enough.
 is_thinned() {
   thinned="$(date +%F) $to $keep"
   [ "$(cat "$home/$layer.thinned" 2> /dev/null)" = "$thinned" ]
 }
 
 thin_out() {
-  # where this clock is the one that is wrong, the new backup would count as an old one
-  [ -z "$ahead" ] || { progress 'a backup is from the future: old ones are kept until that is mended'; return; }
+  # if it is the local clock that is wrong, the new backup would count as an old one
+  [ -z "$ahead" ] || { progress 'a backup is dated in the future: pruning is skipped until that is fixed'; return; }
   ! is_thinned || return 0
   out=$run/$layer.out
   if forget_old || { grep -q 'already locked' "$out" && at_place unlock > /dev/null 2>&1 && forget_old; }; then
@@ -144,15 +144,15 @@ thin_out() {
     rm -f "$home/$layer.unpruned"
     return
   fi
-  # restic's last line advises to take the lock away
+  # restic's last line advises removing the lock
   if grep -q 'already locked' "$out"; then locked=yes why='the repository is locked by another backup or restore'
   else why=$(tail -n 1 "$out" | cut -c 1-300); fi
   since=$(cut -d ' ' -f 1 "$home/$layer.unpruned" 2> /dev/null) || :
   printf '%s %s\n' "${since:-$(date +%s)}" "$why" > "$home/$layer.unpruned"
-  progress "old ones are kept until the next time: $why"
+  progress "pruning is postponed until the next run: $why"
 }
 
-# The volume that a snapshot can be taken of: that of the device, or the one below DRBD. As GROUP/VOLUME/POOL.
+# Prints the volume to snapshot, as GROUP/VOLUME/POOL: the device itself, or its backing volume if it is a DRBD device.
 volume() {
   below=$1
   case $below in
@@ -164,14 +164,14 @@ volume() {
   lvs --noheadings --separator / --options vg_name,lv_name,pool_lv -- "$below" 2> /dev/null | tr -d ' '
 }
 
-# restic names what it reads by its path: so the snapshot is mounted over the file system, in this namespace alone.
+# restic stores files by their path, so the snapshot is mounted over the file system, in this mount namespace only.
 hold_files() {
   live=$run/$layer
   mkdir -p "$live"
   try mount --bind "$from" "$live"
   kind=$(findmnt --noheadings --output FSTYPE --mountpoint "$from" | head -n 1)
   : > "$home/$layer.inventory"
-  # the other nodes go on writing, and an LVM snapshot of one replica would miss what they have in memory
+  # the other nodes keep writing, and an LVM snapshot of one replica would miss their cached data
   if [ -n "$shared" ]; then read_live 'several nodes write to it'; return; fi
   if [ "$kind" = btrfs ]; then hold_subvolumes; return; fi
   mounted=$(findmnt --noheadings --output SOURCE --mountpoint "$from")
@@ -180,7 +180,7 @@ hold_files() {
   case $mounted in /dev/drbd*) ;; *) hold='' ;; esac
   copy_volume "$mounted"
   [ -n "$copy" ] || return 0
-  # it was frozen: there is nothing in its journal
+  # the file system was frozen, so its journal is empty
   case $kind in ext4) options=ro,noload ;; xfs) options=ro,norecovery,nouuid ;; *) options=ro ;; esac
   try mount -t "$kind" -o "$options" "/dev/$copy" "$from"
   covered=yes
@@ -204,7 +204,7 @@ hold_subvolumes() {
   covered=yes
   each_subvolume mount_subvolume
 }
-# One that fails here is found by take_inventory.
+# take_inventory detects a subvolume that fails here.
 each_subvolume() {
   number=0
   printf '%s\n' "$inner" | while IFS= read -r each; do
@@ -230,27 +230,27 @@ END
   return 1
 }
 
-# Counts what the snapshot holds, for the restore test to compare with. $missing: why the backup will be incomplete.
+# Counts the files in the snapshot, for the restore test to compare with. $missing: why the backup will be incomplete.
 take_inventory() {
   set -- -false
   while IFS= read -r each; do set -- "$@" -o -path "$each"; done <<END
 $(left_out)
 END
-  # what find cannot read, restic cannot either, and says so
+  # restic reports the files that find cannot read
   counted=$(find "$from" -mindepth 1 \( "$@" \) -prune -o -type f -printf '%s\n' \
     -o -type d -inum 2 -fprintf "$run/$layer.empty" '%P\0' 2> /dev/null | sum_up)
   echo "source $counted" >> "$home/$layer.inventory"
   [ "$kind" != btrfs ] || missing=$(cd "$live" &&
-    xargs --null --no-run-if-empty stat --format='%i %n' -- < "$run/$layer.empty" 2> /dev/null | sed -n 's/^256 /it lacks the subvolume /p')
+    xargs --null --no-run-if-empty stat --format='%i %n' -- < "$run/$layer.empty" 2> /dev/null | sed -n 's/^256 /missing subvolume /p')
 }
 
-# Without a snapshot the backup is made all the same, and 'cairn status' says so.
+# Without a snapshot the backup still runs, and 'cairn status' reports that.
 read_live() {
   copy='' source="live: $1"
   progress "$1: $layer is read while it changes"
 }
 
-# Takes a snapshot of the volume below that device, while what uses it is held still. $copy is empty where there is none.
+# Snapshots the volume that backs the device, with its user quiesced. $copy is empty if no snapshot was taken.
 copy_volume() {
   copy=
   of=$(volume "$1")
@@ -262,7 +262,7 @@ copy_volume() {
   clean
   if [ -n "$thin" ]; then
     full=$(lvs --noheadings --options data_percent -- "${of%/*}/$thin" | tr -d ' ')
-    # what changes meanwhile takes room of the pool, and a full one stops all that lies in it
+    # writes during the backup consume pool space, and a full pool stalls all its volumes
     [ "${full%%.*}" -lt 90 ] || { read_live "$thin is $full % full"; return 0; }
   fi
   [ -z "$hold" ] || quiesce
@@ -273,7 +273,7 @@ copy_volume() {
 }
 
 quiesce() {
-  # the timer resumes it if this script is killed
+  # the timer resumes the layer if this script is killed
   later=cairn-backup-thaw-$layer
   systemctl stop "$later.timer" 2> /dev/null || :
   try systemd-run --quiet --collect --unit="$later" --on-active=60 --timer-property=AccuracySec=1s sh -c "$go_on" sh "$from"
@@ -284,19 +284,19 @@ quiesce() {
 resume() {
   why=$(sh -c "$go_on" sh "$from" 2>&1) || fail "$layer could not be resumed after the snapshot: $(last_lines "$why")"
   frozen=
-  # it is gone if it has elapsed
+  # the timer no longer exists if it has elapsed
   systemctl stop "$later.timer" 2> /dev/null || :
 }
 
-# At the end, also when it is stopped because the layer moves to another node.
+# Runs on exit, including when the backup is stopped because the layer moves to another node.
 let_go() {
   [ -z "$frozen" ] || sh -c "$go_on" sh "$from" || :
-  # restic is told to stop at the same moment, and needs a second or two
+  # restic is signalled at the same moment, and needs a second or two
   waited=0
   until [ -z "$covered" ] || umount --recursive "$from" 2> /dev/null || [ $waited -ge 20 ]; do
     waited=$((waited + 1)); sleep 1
   done
-  # --recursive may also unmount what the snapshot has covered (umount(8), since 2.37), and the restore test needs that
+  # --recursive may also unmount the file system under the snapshot (umount(8), since 2.37), which the restore test needs
   [ -z "$covered" ] || mountpoint --quiet -- "$from" || mount --bind "$live" "$from" || :
   covered=''
   clean || :
@@ -304,15 +304,15 @@ let_go() {
 
 delete_subvolumes() { for old in ./*; do [ -L "$old" ] || [ ! -d "$old" ] || btrfs --quiet subvolume delete "$old" > /dev/null; done; }
 
-# What this backup has left, or an earlier one that was cut off.
+# Removes the snapshots left by this backup, or by an interrupted earlier one.
 clean() {
   if [ "$kind" = btrfs ]; then
     [ -n "$held" ] || return 0
     if is_roots "$held" 2> /dev/null; then (cd "$held" && delete_subvolumes) && rmdir "$held"; fi
-    # where earlier versions had them
+    # the location that earlier versions used
     if (cd -P "$live" && descend .cairn-backup && is_roots . && delete_subvolumes); then rmdir "$live/.cairn-backup" || :; fi
   elif [ -n "${copy-}" ] && lvs --noheadings --options lv_tags -- "$copy" 2> /dev/null | grep -q -w cairn-backup; then
-    # udev may still look at it for a moment
+    # udev may still have the device open for a moment
     waited=0
     until lvremove --quiet --yes -- "$copy" > /dev/null 2>&1 || [ $waited -ge 20 ]; do
       waited=$((waited + 1)); sleep 1
@@ -325,12 +325,12 @@ read_device() {
     of_layer backup --exclude "/cairn-backup-$run_id" --stdin --stdin-filename "$layer.img"
 }
 
-# restic takes either a stream or files: so here the cluster file is a backup of its own, under a name that no layer has.
+# restic reads either a stream or files, so here the cluster file is a separate backup, under a name that no layer has.
 read_cluster_file() {
   [ ! -e "$home/cluster.yaml" ] || try at_place backup --host "$cluster" --tag "_$layer" "$home/cluster.yaml"
 }
 
-# With the settings by which the services have worked on these files, and without the node's keys.
+# Includes /etc, the configuration of the services that use these files, but not the node's keys.
 read_files() {
   printf '%s\n' "$(left_out)" '/etc/*shadow*' '/etc/ssh/ssh_host_*' /etc/ssl/private \
     /etc/ssl/glusterfs.key /etc/corosync/authkey /etc/drbd.d > "$run/$layer.without"
@@ -342,7 +342,7 @@ read_files() {
 # Each restore in place leaves a directory with its time in the name.
 last_restore() { { printf '%s\n' "${1-}"; ls -d "$from"/.cairn/before-restore-* 2> /dev/null; } | sort | tail -n 1; }
 
-# Without a snapshot files come and go. restic 0.14 ends with 3 for one that is gone after it has listed the directory;
+# Without a snapshot files come and go. restic 0.14 exits with 3 if a file vanishes after it has listed the directory;
 # later versions ignore it (restic's issue 2165).
 lacks_only_deleted_files() {
   [ -z "$covered" ] && [ "$(tail -n 1 "$out")" = 'ended 3' ] && grep -q '^error' "$out" &&
@@ -363,7 +363,7 @@ END
   return 1
 }
 
-# What the timer starts. Deleting old backups needs the exclusive lock, which any other layer's backup denies (restic's
+# The timer's entry point. Pruning needs the exclusive lock, which any other layer's backup blocks (restic's
 # doc/design.rst, "Locks"): then this fails, and systemd starts it again within half an hour.
 scheduled() {
   back_up
@@ -376,7 +376,7 @@ scheduled() {
 back_up() {
   [ ! -b "$from" ] || ! is_half_written ||
     fail "a restore of $layer was interrupted; repeat it: cairn backup restore $layer --in-place, or to back up the device as it is: dd if=/dev/zero of=$from bs=4096 count=1"
-  # each call of restic logs in and derives the key anew: with nothing to decide or to delete, one is enough
+  # each call of restic logs in and derives the key again: skip the listing if there is nothing to decide or to prune
   if [ "$verb" = run ] && [ -e "$home/made" ] && is_thinned; then looked=false
   else looked=true; look; fi
   if [ "$verb" = due ]; then
@@ -388,12 +388,12 @@ back_up() {
       [ ! -e "$home/$layer.unpruned" ] || { retried=yes; thin_out; }
       return
     fi
-    # one of what was made anew would stand for the last one of what is to be restored
+    # a backup of the recreated layer would supersede the latest backup of the data to be restored
     [ ! -e "$home/adopted" ] || [ "$newest$ahead" = 0 ] || [ "$newest" -ge "$(cat "$home/adopted")" ] ||
-      fail "its backups are of what was there before; to have that back: cairn backup restore $layer --in-place, to begin with what is there now: cairn backup run $layer"
+      fail "the backups are of an earlier installation; to restore them: cairn backup restore $layer --in-place, to back up the current data: cairn backup run $layer"
   fi
   if [ -n "$before" ]; then
-    progress 'running what the file wants to run before'
+    progress 'running the pre-backup command'
     try sh -eu -c "$before" 5>&-
   fi
   progress "reading $from"
@@ -402,7 +402,7 @@ back_up() {
   trap 'note_exit $?; let_go' EXIT
   if [ -d "$from" ]; then read=read_files; hold_files; [ -z "$covered" ] || take_inventory
   else read=read_device; copy_volume "$from"; fi
-  # asked of the snapshot, for a restore may have begun meanwhile
+  # checked in the snapshot, because a restore may have started meanwhile
   [ ! -e "$from/.cairn/restore/begun" ] ||
     fail "a restore in $from is running, or was interrupted; to repeat it: cairn backup restore $layer --in-place"
   out=$run/$layer.out
@@ -416,11 +416,11 @@ back_up() {
       case $line in '['*) progress "$line" ;; esac
       note_missing_bricks
     done
-  # restic takes what it gets for the whole
-  [ ! -e "$run/$layer.short" ] || missing="$from could not be read to its end"
-  [ $read = read_device ] || mountpoint --quiet -- "$from" || missing="$from was unmounted meanwhile"
+  # restic cannot tell a truncated stream from a complete one
+  [ ! -e "$run/$layer.short" ] || missing="$from could not be read completely"
+  [ $read = read_device ] || mountpoint --quiet -- "$from" || missing="$from was unmounted during the backup"
   [ ! -e "$run/$layer.bricks" ] || missing='GlusterFS could not reach any replica of some of the files'
-  [ "$(last_restore "$restored")" = "$restored" ] || missing="$from was restored meanwhile"
+  [ "$(last_restore "$restored")" = "$restored" ] || missing="$from was restored during the backup"
   if [ "$(tail -n 1 "$out")" != 'ended 0' ] && ! lacks_only_deleted_files; then
     missing=$(grep -m 2 '^error' "$out" || grep -v -e '^$' -e '^\[' -e '^ended' "$out" | tail -n 3)
     missing=${missing:-restic $(tail -n 1 "$out")}
@@ -431,7 +431,7 @@ back_up() {
   if [ -n "$missing" ] && [ -n "$saved" ]; then
     fail "backup $saved is incomplete: $missing"
   elif [ -n "$missing" ]; then
-    # it knows the causes that lie at the other end
+    # open_place diagnoses problems with the repository
     $looked || open_place
     fail "$missing"
   fi
@@ -441,6 +441,6 @@ back_up() {
   progress "$(sed -n 's/^Added to the repo[a-z]*: *\([^(]*[^( ]\) *(.*/stored \1/p' "$out")"
   echo "$begun" > "$home/$layer.last"
   rm -f "$home/$layer.error"
-  # it may be the next day by now, and nothing is deleted without knowing what is there
+  # the date may have changed by now, and pruning needs the list of backups
   ! $looked || thin_out
 }

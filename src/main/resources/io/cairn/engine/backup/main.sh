@@ -7,7 +7,7 @@ without='' before='' trial='' untried='' locked='' retried='' shared='' delay=0 
 hold='[ ! -d "$1" ] || fsfreeze --freeze "$1"' go_on='[ ! -d "$1" ] || fsfreeze --unfreeze "$1"'
 about "$layer"
 mkdir -p "$run" "$RESTIC_CACHE_DIR"
-# whoever can open a file can lock it; the directory stays open for the users that a restore test runs as
+# anyone who can open a file can lock it; the directory stays accessible to the users that a restore test runs as
 (umask 077; : >> "$run/_trial.lock"; : >> "$run/$layer.lock"; chmod 600 "$run"/*.lock)
 case $verb in
   due | run | verify)
@@ -15,14 +15,14 @@ case $verb in
     if [ -z "${CAIRN_APART-}" ]; then
       [ "$verb" != due ] || sleep "$delay"
       flock --nonblock "$run/$layer.lock" true ||
-        progress "another backup of $layer is being made: waiting for its end"
+        progress "another backup of $layer is running: waiting for it to finish"
       # A private copy of another file system's mount would keep its device open after the node has unmounted it, and
       # DRBD could not be demoted. A slave follows the node's unmounts, and keeps its own mounts (mount_namespaces(7)).
       CAIRN_APART=yes exec flock --close "$run/$layer.lock" \
         unshare --mount --propagation slave -- sh "$0" "$@"
     fi
     [ -b "$from" ] || mountpoint --quiet -- "$from" || fail "nothing is mounted at $from"
-    # the settings say nothing of a layer that the file leaves out
+    # the settings do not cover a layer that the cluster file omits
     case $(findmnt --noheadings --output FSTYPE --mountpoint "$from") in gfs2 | fuse.glusterfs) shared=yes ;; esac
     [ -z "$shared" ] || take_turn
     case $verb in
@@ -39,5 +39,5 @@ case $verb in
   forget) at_place unlock; at_place forget "$3"; look ;;
   adopt) adopt ;;
   bucket) enter_bucket ;;
-  *) echo "$0: $verb is nothing that it does" >&2; exit 2 ;;
+  *) echo "$0: unknown command $verb" >&2; exit 2 ;;
 esac

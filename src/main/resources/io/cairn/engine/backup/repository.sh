@@ -1,21 +1,21 @@
 #!/bin/sh
 # shellcheck disable=SC2034,SC2154 # a part of backup.sh, which is also checked as a whole
 # sh backup.sh due LAYER FROM              makes a backup if one is due, and runs the restore test each week
-# sh backup.sh run LAYER FROM              makes one now
-# sh backup.sh verify LAYER FROM           restores the last one aside, starts what is in it, and takes it away again
-# sh backup.sh list                        prints all of the cluster, as restic's JSON
-# sh backup.sh restore LAYER ID TO [PATH]  puts a backup, or what lies below PATH in it, into the new folder TO
-# sh backup.sh fetch LAYER ID MOUNT [PATH] puts it into the file system, aside
-# sh backup.sh swap LAYER MOUNT [PATH]     has what was fetched take the place of what is there, which is kept
-# sh backup.sh find LAYER ID DEVICE        reads it to its end, and checks that it fits on the device
-# sh backup.sh write LAYER ID DEVICE       writes it over what is on the device
+# sh backup.sh run LAYER FROM              makes a backup now
+# sh backup.sh verify LAYER FROM           restore test: restores the latest backup to a temporary copy, starts it, and deletes it
+# sh backup.sh list                        prints all backups of the cluster, as restic's JSON
+# sh backup.sh restore LAYER ID TO [PATH]  restores a backup, or only PATH from it, into the new directory TO
+# sh backup.sh fetch LAYER ID MOUNT [PATH] restores a backup into a staging directory in the file system
+# sh backup.sh swap LAYER MOUNT [PATH]     swaps the fetched files in, and keeps the previous ones
+# sh backup.sh find LAYER ID DEVICE        reads the whole image, and checks that it fits on the device
+# sh backup.sh write LAYER ID DEVICE       overwrites the device with the image
 # sh backup.sh forget LAYER ID             deletes that backup
-# sh backup.sh adopt                       takes the password of backups that are there from the standard input
-# sh backup.sh bucket                      takes the bucket's ID:SECRET, or a REST server's USER:PASSWORD, from the standard input
+# sh backup.sh adopt                       reads the password of an existing repository from standard input
+# sh backup.sh bucket                      reads the bucket's ID:SECRET, or a REST server's USER:PASSWORD, from standard input
 # FROM is a mount point, or a device. Run by cairn-backup-LAYER.service, and by Cairn.
 set -eu
 export LC_ALL=C HOME=/root LVM_SUPPRESS_FD_WARNINGS=1
-# being stopped, as for a failover, is no error
+# being stopped, as in a failover, is not an error
 trap 'explained=yes; exit 1' HUP INT TERM
 home=/var/lib/cairn/backup access=$home/bucket
 cluster='' to='' at='' keep='' pinned='' ca=''
@@ -40,39 +40,39 @@ at_once() {
   case $to in
     sftp:*) restic -o "sftp.command=ssh $login $account -s sftp" "$@" ;;
     s3:*)
-      [ -s "$access" ] || { echo 'it has no access key for the bucket: cairn backup bucket' >&2; return 1; }
+      [ -s "$access" ] || { echo 'this node has no access key for the bucket: cairn backup bucket' >&2; return 1; }
       AWS_ACCESS_KEY_ID=$(cut -d : -f 1 "$access") AWS_SECRET_ACCESS_KEY=$(cut -d : -f 2- "$access") \
         restic ${ca:+--cacert "$ca"} "$@" ;;
     rest:*)
-      [ -s "$access" ] || { echo 'it has no login for the REST server: cairn backup login' >&2; return 1; }
+      [ -s "$access" ] || { echo 'this node has no login for the REST server: cairn backup login' >&2; return 1; }
       # Before 0.16.1 restic takes a login only in the URL, and prints *** for its password (internal/backend/rest/config.go).
       # The file has it percent-encoded, or a colon alone for none.
       RESTIC_REPOSITORY=${to%%//*}//$(sed '/^:$/d; s/$/@/' "$access")${to#*//} restic ${ca:+--cacert "$ca"} "$@" ;;
     *)
-      # a folder whose server is away would be one of the node's own system disk
+      # if the share is not mounted, the directory would be on the node's own system disk
       [ "$(stat --format=%d -- "$to" 2> /dev/null || echo none)" != "$(stat --format=%d /)" ] &&
         [ -d "$to" ] || { echo "nothing is mounted at $to" >&2; return 1; }
       restic "$@" ;;
   esac
 }
-# restic may end before it has passed on what ssh says (internal/backend/sftp/sftp.go, startClient).
+# restic may exit before it has passed on ssh's error message (internal/backend/sftp/sftp.go, startClient).
 # shellcheck disable=SC2086
 why_no_session() { printf '\n%s' "$(sftp -b /dev/null $login "$account" 2>&1 | tr -d '\r' | grep -v '^Connection closed$' | tail -n 2)"; }
-# Deleting needs the place for itself, and all layers begin in the same minute. restic waits for a lock only from 0.16 on.
+# Pruning needs the exclusive lock, and all layers start in the same minute. restic waits for a lock only from 0.16 on.
 at_place() (
   waited=0
   while true; do
     status=0
     { wrong=$(at_once "$@" 2>&1 >&9 9>&-) || status=$?; } 9>&1
     case $status:$wrong in [!0]*'already locked'*) [ $waited -lt 12 ] || break ;; *) break ;; esac
-    [ $waited != 0 ] || progress 'waiting for another backup to let go of the place' >&2
+    [ $waited != 0 ] || progress 'waiting for another backup to unlock the repository' >&2
     waited=$((waited + 1)); sleep 10
   done
   case $wrong in *'unable to start the sftp session'*) wrong="$wrong$(why_no_session)" ;; esac
   [ -z "$wrong" ] || printf '%s\n' "$wrong" >&2
   exit $status
 )
-# The same with the backups of one layer.
+# Like at_place, for the backups of one layer.
 of_layer() { command=$1; shift; at_place "$command" --host "$cluster" --tag "$tag" "$@"; }
 
 # restic keeps a snapshot in which files are missing, and it looks like any other (restic's doc/040_backup.rst, "Exit
@@ -80,11 +80,11 @@ of_layer() { command=$1; shift; at_place "$command" --host "$cluster" --tag "$ta
 # So a backup is incomplete until a second, tiny snapshot with the tag _complete:RUN marks it, whenever its node dies.
 #
 # The backup carries its RUN as the exclude pattern /cairn-backup-RUN. A tag would put it in a retention group of its own
-# (doc/060_forget.rst), and its ID changes with "restic copy" and "restic tag". A backup without a RUN is of an earlier
+# (doc/060_forget.rst), and its ID changes with "restic copy" and "restic tag". A backup without a RUN is from an earlier
 # version, and complete unless there is a snapshot with the tag _incomplete:ID.
 #
 # Sets two tables, oldest first, from the output of "restic snapshots --json" in $said:
-#   $snapshots   SECONDS ID ,TAG,TAG, RUN|- complete|incomplete   all of the cluster
+#   $snapshots   SECONDS ID ,TAG,TAG, RUN|- complete|incomplete   all snapshots of the cluster
 #   $backups     SECONDS ID complete|incomplete                   those of this layer
 index_snapshots() {
   rows=$(printf '%s\n' "$said" | sed 's/{"time":/\n&/g' | sed -n '
@@ -105,7 +105,7 @@ index_snapshots() {
 backups_that_are() { printf '%s\n' "$backups" | awk -v state="$1" '$3 == state { print $1, $2 }'; }
 
 # The owner of a mount point, or root of a container, can replace any name in it by a link at any moment. So root works
-# there only in a directory that it has entered and checked, and never by its name again.
+# there only in a directory that it has entered and checked, and never uses its path again.
 
 # descend PATH [create]: changes to PATH below the current directory, without following a link or "..".
 descend() {
@@ -120,8 +120,8 @@ descend() {
 }
 is_roots() { [ -n "$(find "$1" -maxdepth 0 -type d -uid 0 ! -perm /022)" ]; }
 
-# open_private PARENT NAME: creates that directory if need be, closes it to others, and sets $own to a path that stays
-# with it (proc(5), /proc/pid/fd). Where it fails, $said is why.
+# open_private PARENT NAME: creates the directory if needed, makes it private, and sets $own to a path that survives a
+# rename (proc(5), /proc/pid/fd). On failure, $said is the reason.
 open_private() {
   said="$1/$2 is not a directory that only root can write to; move it away, or if it is Cairn's: chown root:root $1/$2"
   cd -P -- "$1/" || return 1
@@ -134,7 +134,7 @@ open_private() {
   own=/proc/self/fd/7
 }
 
-# The same for $from/.cairn, as a mount of this namespace: mount(8), btrfs(8) and LXC resolve a path before they use it.
+# Like open_private for $from/.cairn, but bind-mounted in this namespace: mount(8), btrfs(8) and LXC resolve a path before use.
 mount_private() {
   open_private "$from" .cairn || return 1
   own=$run/$layer.own

@@ -4,7 +4,7 @@
 refuse() { echo "$*" >&2; exit 1; }
 
 # Turns an $id of "latest" into that of the newest complete backup, and checks any other: for most commands an ID that
-# matches nothing is only a warning (restic 0.14, cmd/restic/find.go). Where it fails, $said is why.
+# matches nothing is only a warning (restic 0.14, cmd/restic/find.go). On failure, $said is the reason.
 choose_backup() {
   said=$(at_place snapshots --json --host "$cluster" 2>&1) || { said=$(last_lines "$said"); return 1; }
   index_snapshots
@@ -33,7 +33,7 @@ size_of() {
   [ -n "$bytes" ] && echo "$bytes"
 }
 
-# Sets $free to the bytes that can be written to that directory, and $limit to what limits them. df does not know about a
+# Sets $free to the bytes that can be written to the directory, and $limit to the limiting path or pool. df ignores a
 # thin pool, and a full pool stalls all its volumes (lvmthin(7), "Data space exhaustion").
 measure_free() {
   limit=$1 free=$(df --output=avail --block-size=1 -- "$1" | tail -n 1 | tr -d ' ')
@@ -58,8 +58,8 @@ unproven() {
   echo "$*" >&2
 }
 
-# Each week, and after one that did not work, but not with each of a day's backups. What was only read is not read anew
-# each night.
+# Runs the restore test weekly, and after a failure at most every 12 hours. A backup that was only read, for lack of space,
+# is not read again each night.
 verify_again() {
   [ -z "$(find "$home/$layer.unproven" -mmin -720 ! -newermt '1 hour' 2> /dev/null)" ] || return 0
   proven=$(cat "$home/$layer.proven" 2> /dev/null) || :
@@ -78,27 +78,27 @@ verify() {
 }
 
 verify_device() {
-  # one machine at a time, or each would count on the same free room and memory
+  # one VM at a time, or each would count on the same free space and memory
   [ -z "$trial" ] || { exec 8> "$run/_trial.lock"; flock 8; }
   need=$(blockdev --getsize64 "$from")
   aside=${RESTIC_CACHE_DIR%/*}/trial-$layer.img
   rm -f -- "$aside"
   if [ -n "$trial" ] && measure_free "${aside%/*}" && [ "$((need * 2))" -ge "$free" ]; then
-    unstarted="no room to start $layer, so its backup was only read: twice $(mebibytes "$need") would have to be free in $limit"
+    unstarted="no room to start $layer, so its backup was only read: twice $(mebibytes "$need") must be free in $limit"
     trial=
   fi
   trap 'rm -f -- "$aside"' EXIT
   progress "reading the last backup of $layer"
   got=$(at_place dump "$id" "/$layer.img" | take_image)
   if [ "$got" = "$need" ]; then start_copy
-  else unproven "the last backup could not be read to its end, or is of another size than $from"; false; fi
+  else unproven "the last backup could not be read completely, or differs in size from $from"; false; fi
   result=$?
   rm -f -- "$aside"
   trap - EXIT
   return $result
 }
 
-# Prints how long it is, and keeps it where it is to be started.
+# Prints the size of the image, and saves the image if it is to be started.
 take_image() {
   [ -n "$trial" ] || { wc -c; return; }
   (umask 077; dd of="$aside" bs=1M iflag=fullblock conv=sparse status=none) && stat --format=%s -- "$aside"
@@ -106,7 +106,7 @@ take_image() {
 
 start_copy() {
   [ -n "$trial" ] || return 0
-  progress 'starting what is in it, without a network'
+  progress 'starting the restored copy without a network'
   said=$(copy=$aside sh -eu -c "$trial" 2>&1) || { unproven "$(last_lines "$said")"; return 1; }
 }
 
@@ -115,13 +115,13 @@ verify_files() {
   aside=$own/trial
   rm -r -f -- "$aside"
   need=$(size_of "$id") || { unproven 'the last backup cannot be read'; return 1; }
-  # what is in use there may need room at any moment
+  # the services on this file system may need space at any moment
   measure_free "$from"
   [ "$((need * 2))" -lt "$free" ] ||
-    { unproven "no room to restore $(mebibytes "$need") aside: twice as much would have to be free in $limit"; return 1; }
+    { unproven "no room to restore $(mebibytes "$need") for the restore test: twice as much must be free in $limit"; return 1; }
   said=$(mkdir --mode=0700 -- "$aside" 2>&1) || { unproven "$said"; return 1; }
   trap 'rm -r -f -- "$aside"' EXIT
-  progress "restoring the last backup of $layer aside: $(mebibytes "$need")"
+  progress "restoring the last backup of $layer to a temporary directory: $(mebibytes "$need")"
   result=0
   said=$(at_place restore "$id" --target "$aside" --verify 2>&1) || { unproven "$(last_lines "$said")"; result=1; }
   [ $result != 0 ] || { compare_with_source && start_copy; } || result=1
@@ -130,7 +130,7 @@ verify_files() {
   return $result
 }
 
-# --verify compares with the backup alone. The source was counted where it was a snapshot, and not by earlier versions.
+# --verify compares only with the backup. There is a count of the source only if it was a snapshot, and not from earlier versions.
 compare_with_source() {
   had=$(sed -n 's/^source //p' "$aside$home/$layer.inventory" 2> /dev/null) || :
   [ -n "$had" ] || return 0
@@ -146,27 +146,27 @@ restore() {
   set --
   [ -z "$path" ] || set -- --include "$(pattern "$path")"
   at_place restore "$id" --target "$own/." "$@" || { rmdir -- "$target" 2> /dev/null; exit 1; }
-  # restic is content where it finds nothing
-  ! rmdir -- "$target" 2> /dev/null || refuse "$path is not in that backup; name it by its whole path"
+  # restic succeeds even if nothing matches
+  ! rmdir -- "$target" 2> /dev/null || refuse "$path is not in that backup; give its absolute path"
 }
 
-# restic takes a path for a pattern (Go's filepath.Match); * and ? stand for themselves, too.
+# restic treats a path as a pattern (Go's filepath.Match); * and ? also match themselves.
 pattern() { printf '%s\n' "$1" | sed 's/[[\\]/\\&/g'; }
 
-# What is restored in its place is first fetched into the same file system, while all is in use. Then renaming is
-# enough: wherever that is cut off, the next call goes on.
+# An in-place restore first fetches the files into the same file system, while it stays in use. The swap then only
+# renames: if it is interrupted at any point, the next call resumes it.
 fetch() {
   open_work
   # earlier versions wrote only "out"
   if [ -e "$work/begun" ] || [ -e "$work/out" ]; then
-    progress 'ending a restore that was cut off'
+    progress 'completing an interrupted restore'
     wanted=$path path=$(cat "$work/path")
     swap
     path=$wanted
   fi
   rm -r -f -- "$work"
   choose_backup || refuse "$said"
-  # one under another name will do, if it is of the same mount point: $said is its description
+  # a backup of another layer name is accepted if it has the same mount point: $said is its description
   case $backups in *" $(short_id) "*) ;; *) case $said in *"\"$mount\""*) ;; *) refuse "$id is not a backup of $mount" ;; esac ;; esac
   need=$(size_of "$id" "$path")
   measure_free "$mount"
@@ -193,7 +193,7 @@ open_work() {
 }
 
 # restic saves neither subvolumes nor inode flags (its doc/040_backup.rst, "Backing up special items and metadata"), but
-# restores into directories that are there.
+# restores into existing directories.
 prepare_btrfs() {
   # rename(2) has to write to a directory that it moves into another
   [ -n "$path" ] || for each in "$mount"/* "$mount"/.[!.]*; do
@@ -205,7 +205,7 @@ prepare_btrfs() {
   ! grep -q -F -x -- "$home/$layer.inventory" "$work/listed" || at_place dump "$id" "$home/$layer.inventory" > "$work/inventory"
   {
     sed -n 's/^subvolume //p' "$work/inventory"
-    # containers need one, whatever they were backed up from
+    # a container's root must be a subvolume, whichever file system it was backed up from
     while IFS= read -r each; do
       case $each in "$mount"/lxc/*) printf '%s/rootfs\n' "${each#"$mount/"}" ;; esac
     done < "$work/listed"
@@ -222,7 +222,7 @@ prepare_btrfs() {
   fi
 }
 
-# move_below FROM TO PATH: moves FROM/PATH to TO/PATH, if it is there and that is not.
+# move_below FROM TO PATH: moves FROM/PATH to TO/PATH, if the source exists and the target does not.
 move_below() (
   cd -P -- "$1" || exit 1
   descend "${3%/*}" && { [ -e "./${3##*/}" ] || [ -L "./${3##*/}" ]; } || exit 0
@@ -234,7 +234,7 @@ move_below() (
 
 swap() {
   open_work
-  [ -e "$work/whole" ] && [ "$(cat "$work/path")" = "$path" ] || refuse 'nothing was fetched to take its place'
+  [ -e "$work/whole" ] && [ "$(cat "$work/path")" = "$path" ] || refuse 'no fetched backup is ready to be swapped in'
   name=before-restore-$(tr -c -d 0-9TZ < "$work/whole")
   kept=$own/$name fetched=$work/files$mount
   mkdir -p -- "$kept"
@@ -245,25 +245,25 @@ swap() {
     [ -e "$work/out" ] || move_below "$mount" "$kept" "$inner"
     : > "$work/out"
     move_below "$fetched" "$mount" "$inner"
-    [ ! -e "$fetched$inner" ] || refuse "$path is in the way of what was fetched; move it away, and restore again"
+    [ ! -e "$fetched$inner" ] || refuse "$path is in the way of the restored files; move it away, and restore again"
   else
     : > "$work/begun"
     [ -e "$work/out" ] || find "$mount" -mindepth 1 -maxdepth 1 ! -name .cairn ! -name lost+found -exec mv -t "$kept" -- {} +
     : > "$work/out"
     find "$fetched" -mindepth 1 -maxdepth 1 ! -name lost+found -exec mv -t "$mount" -- {} +
-    # what the file leaves out of backups stays as it is
+    # paths that the cluster file excludes from backups are preserved
     printf '%s\n' "$without" | while IFS= read -r each; do
       [ -z "$each" ] || move_below "$kept" "$mount" "${each#"$mount"}"
     done
-    # of an empty directory this copies owner, mode, ACLs and extended attributes
+    # for an empty directory this copies owner, mode, ACLs and extended attributes
     rm -r -f -- "$fetched/lost+found"
     cp --archive --no-target-directory -- "$fetched" "$mount"
   fi
   sync --file-system -- "$mount"
-  # first, or an interruption would leave the marks without what is needed to go on
+  # markers first, or an interruption would leave them without the files needed to resume
   rm -f -- "$work/begun" "$work/out"
   rm -r -f -- "$work"
-  progress "what was there is in $mount/.cairn/$name"
+  progress "the previous files are in $mount/.cairn/$name"
 }
 
 # Reads the whole image before anything is stopped or overwritten; restic checks each blob against its hash as it does.
@@ -271,7 +271,7 @@ find_image() {
   rm -f "$run/$layer.found" "$run/$layer.unread"
   asked=$id
   choose_backup || refuse "$said"
-  ! is_incomplete || refuse "backup $id is incomplete, and is not written to $device; --to restores what it has"
+  ! is_incomplete || refuse "backup $id is incomplete, and is not written to $device; --to restores the part that was saved"
   progress "reading backup $id of $layer"
   bytes=$({ at_place dump "$id" "/$layer.img" || : > "$run/$layer.unread"; } | wc -c)
   [ ! -e "$run/$layer.unread" ] && [ "$bytes" -gt 0 ] || refuse "backup $id has no image of $layer, or it cannot be read"
@@ -290,8 +290,8 @@ is_half_written() { [ "$(dd if="$from" bs=4096 count=1 iflag=direct status=none 
 write() {
   # a backup of a half written device would become the latest
   exec 8> "$run/$layer.lock"
-  flock --nonblock 8 || { progress "a backup of $layer is being made: waiting for its end"; flock 8; }
-  # the one that was read, though there may be a later one by now
+  flock --nonblock 8 || { progress "a backup of $layer is running: waiting for it to finish"; flock 8; }
+  # use the backup that was checked, even if there is a newer one by now
   [ "$(cut -d ' ' -f 1,2 "$run/$layer.found" 2> /dev/null)" = "$id $device" ] || find_image
   read -r _ _ id bytes < "$run/$layer.found"
   rm -f "$run/$layer.found" "$run/$layer.unread"
@@ -305,13 +305,13 @@ write() {
     head -c $first /dev/zero | tail -c +4097 | write_sparsely 4096
     write_sparsely $first
   }
-  [ ! -e "$run/$layer.unread" ] || refuse 'the backup could not be read to its end'
+  [ ! -e "$run/$layer.unread" ] || refuse 'the backup could not be read completely'
   tail -c +4097 "$run/$layer.head" | write_sparsely 4096
   head -c 4096 "$run/$layer.head" | write_sparsely 0
   rm -f "$run/$layer.head"
 }
 
-# write_sparsely OFFSET: copies the standard input to $device, but for zeros where it has zeros already. A thin volume
+# write_sparsely OFFSET: copies standard input to $device, skipping zero blocks that are already zero there. A thin volume
 # allocates whatever is written, in chunks of 64 KiB or more (lvmthin(7)). dd's conv=sparse would leave old data in place
 # of zeros, and a discard need not zero anything (blkdiscard(8)). perl-base is essential in Debian and Ubuntu.
 write_sparsely() {
@@ -339,14 +339,14 @@ enter_bucket() {
   umask 077
   layer=bucket access=$access.new
   cat > "$access"
-  # a key that does not open it must not take the place of one that does
+  # a key that cannot open the repository must not replace one that can
   open_place
   sync "$access"
   mv "$access" "${access%.new}"
   rm -f "$home/bucket.error"
 }
 
-# What is there already was written with a password that only a person knows.
+# An existing repository is encrypted with a password that only the administrator knows.
 adopt() {
   umask 077
   cat > "$home/password.new"

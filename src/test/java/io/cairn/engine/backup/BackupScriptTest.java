@@ -65,7 +65,7 @@ class BackupScriptTest {
   @ParameterizedTest
   @MethodSource("restics")
   void anEmptyBucketHasLostTheBackups(String restic) throws Exception {
-    assertThat(errorWithS3(404, restic)).contains("the backups are gone");
+    assertThat(errorWithS3(404, restic)).contains("has disappeared");
   }
 
   @ParameterizedTest
