@@ -66,7 +66,7 @@ class FormerEndLabTest {
     program.awaitHealthy("ends");
     String journal = "journalctl --boot --unit cairn-drbd-" + resource;
     assertThat(NODES.stream().map(node -> program.on(node, journal).exits(0).text()))
-        .anyMatch(said -> said.contains(resource + ": its metadata move from byte"));
+        .anyMatch(said -> said.contains(resource + ": moving the metadata from byte"));
     NODES.forEach(node -> program.on(node, LET_GO).exits(0));
     program.cairn("apply", "--yes", "--lab").exits(0);
     program.cairn("plan", "--lab").exits(0);

@@ -71,7 +71,7 @@ class SitesLabTest {
     await(program, "db2", "! cibadmin --query | grep hold-cairn-");
     program.on("far", "ip route add blackhole 10.1.1.30").exits(0);
     program.cairn("lab", "power", "off", "db2").exits(0);
-    await(program, "db1", "journalctl --identifier=cairn-stack | grep 'third node may have it'");
+    await(program, "db1", "journalctl --identifier=cairn-stack | grep 'third node may be primary'");
     program.on("db1", "[ \"$(drbdadm role r0)\" = Secondary/Unknown ]").exits(0);
     program.on("far", IS_IN_USE + " && ip route delete blackhole 10.1.1.30").exits(0);
     program.awaitHealthy("sites");

@@ -1,7 +1,7 @@
 ## Probe: the markers, units, backing disk and metadata of one resource.
 ## DrbdProbes prepends the variables that it reads.
 # shellcheck disable=SC2154 # DrbdProbes and the survey set these variables
-all_zero() { # from to: exits 0 when every byte between is zero; says why not
+all_zero() { # from to: exits 0 when every byte between is zero; otherwise prints why
   hole=$D/zero.$name; at=$1; result=0 # the survey removes $D, also when this is killed
   while [ "$at" -lt "$2" ]; do
     count=$(($2 - at)); [ "$count" -le 67108864 ] || count=67108864
@@ -29,7 +29,7 @@ if [ ! -b "$disk" ]; then
   is=base
 else is="device $(readlink -f "$disk")"
 fi
-# below a stacked resource lies a DRBD device, and reading a suspended one blocks
+# a stacked resource is backed by a DRBD device, and reading a suspended one blocks
 case $is in 'device /dev/drbd'*)
   ! grep -qs "^ *${is#device /dev/drbd}: .* s.....$" /proc/drbd || blocked='its I/O is suspended' ;;
 esac
@@ -40,7 +40,7 @@ if [ -n "$blocked" ]; then
   case $ids in [0-9A-F]*) echo "ids $ids" ;; *) echo "unreadable $blocked" ;; esac
   exit 0
 fi
-# DRBD writes past this device's cache: what was read at its end before it grew may be old
+# DRBD bypasses this device's page cache: data cached from its end before it grew may be stale
 size=$(blockdev --getsize64 --flushbufs "$disk" 2>/dev/null) || true
 echo "$is $size"
 found=$(wipefs --no-act --noheadings --output TYPE,UUID "$disk" 2>&1) || { echo "unreadable $found"; exit 0; }
@@ -51,12 +51,12 @@ for signature in $found; do
 done
 unset IFS
 ids=; until=$size
-# metadata of a disk that grew are not at its end until DRBD is told, but the kernel knows them
+# after the disk has grown, the metadata is not at its end until DRBD is resized, but the kernel knows it
 known=$(drbdadm get-gi "$name" 2>/dev/null) || known=
 case "$known $found" in [0-9A-F]*|*drbd*)
   ids=${known:-$(drbdmeta - v08 "$disk" internal get-gi 2>&1)} || ids=
   echo "ids $ids"
-  # internal metadata lies at the end (User's Guide 8.4, "Estimating meta data size")
+  # internal metadata is at the end (User's Guide 8.4, "Estimating meta data size")
   until=$((size - (((size / 512 + 262143) / 262144) * 8 + 72) * 512))
   # DRBD 9 has another format, with the same signature (drbdmeta-9.0(8))
   [ -n "$ids" ] || case $(drbdmeta - v09 "$disk" internal dump-md 2>&1) in

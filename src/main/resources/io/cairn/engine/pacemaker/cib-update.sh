@@ -1,10 +1,10 @@
 ## Changes a copy of the CIB, verifies and simulates the result, then applies the difference.
 # shellcheck disable=SC2170 # the parameter is a number
 waited=0
-# a majority is not enough: it would cut the power of a node that it has not heard yet
+# quorum is not enough: Pacemaker would fence a node that it has not seen yet
 until [ "$(crm_mon --one-shot --output-as=xml 2> /dev/null | grep -c '<node .* online="true"')" -ge @nodeCount@ ]; do
-  [ $waited -lt 120 ] || { echo 'the nodes do not find each other' >&2; exit 1; }
-  [ $((waited % 10)) != 9 ] || progress 'waiting until the nodes have found each other'
+  [ $waited -lt 120 ] || { echo 'not all nodes have joined the cluster' >&2; exit 1; }
+  [ $((waited % 10)) != 9 ] || progress 'waiting for all nodes to join the cluster'
   waited=$((waited + 1)); sleep 1
 done
 sh @agent@ take-over-cluster
@@ -17,15 +17,15 @@ configuration > "$copy.old"
 @deletions@cibadmin --modify --allow-create --scope configuration --xml-file @candidate@
 configuration > "$copy.new"
 unset CIB_file
-# it warns that nobody is online, for a copy keeps nothing of that
+# crm_verify warns that no node is online, because a copy of the CIB does not keep that state
 said=$(crm_verify --verbose --xml-file "$copy" 2>&1) || case $said in
   *'Errors found'*) printf '%s\n' "$said" >&2; exit 1 ;;
 esac
 said=$(crm_simulate --run --xml-file "$copy")
 case $said in
-  *'* Fence '*) printf 'with this Pacemaker would cut the power of a node:\n%s\n' "$said" >&2; exit 1 ;;
+  *'* Fence '*) printf 'with this configuration Pacemaker would fence a node:\n%s\n' "$said" >&2; exit 1 ;;
 esac
-# only the difference, so that a ban which was set meanwhile stays; crm_diff exits 1 where there is one
+# only the difference, so that a ban which was set meanwhile stays; crm_diff exits 1 if the two differ
 crm_diff --no-version --original "$copy.old" --new "$copy.new" > "$copy.diff" ||
   cibadmin --patch --xml-file "$copy.diff"
 rm -- "$copy" "$copy".old "$copy".new "$copy".diff

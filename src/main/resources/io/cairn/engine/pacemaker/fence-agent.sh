@@ -1,4 +1,4 @@
-# A fence agent (fence-agents, doc/FenceAgentAPI.md) that has another one do the work.
+# A fence agent (fence-agents, doc/FenceAgentAPI.md) that delegates to another fence agent.
 export LC_ALL=C
 action='' command='' of='' first='' important='' limit=0
 if [ "${1-}" = -o ]; then
@@ -16,7 +16,7 @@ else
   done
 fi
 
-# Of two nodes that lose each other: both know what was where, so both name the same one.
+# Prints the node that should survive a two-node split. Both know where the resources ran, so both choose the same one.
 goes_on() {
   for resource in $important; do
     holder=$(crm_resource --locate --quiet --resource "$resource" 2> /dev/null) || return 0
@@ -27,7 +27,7 @@ goes_on() {
   echo "$first"
 }
 
-# The other one shoots first, if it has power: it may be busy, begin seconds later, and its board take seconds more.
+# Lets the preferred node fence first, if it is powered on: it may be busy, start seconds later, and its BMC call take seconds more.
 give_way() {
   [ -n "$first" ] || return 0
   case $(goes_on) in '' | "$of") ;; *) return 0 ;; esac
@@ -35,7 +35,7 @@ give_way() {
   sleep 15
 }
 
-# Pacemaker tries again at once, for ever: without a pause that would keep a processor busy. Not where a watchdog follows.
+# Pacemaker retries immediately and forever: without a pause that would keep a CPU busy. No pause if watchdog fencing follows.
 power_off() {
   eval "timeout $limit $command --action=off" && return
   status=$?
@@ -50,14 +50,14 @@ case $action in
   metadata)
     cat <<END
 <?xml version="1.0"?>
-<resource-agent name="fence_cairn" shortdesc="Cuts a node's power by another fence agent">
-  <longdesc>Of two nodes that lose each other, the one with more to lose shoots first.</longdesc>
+<resource-agent name="fence_cairn" shortdesc="Powers a node off through another fence agent">
+  <longdesc>In a two-node split, the node that runs the most important resource fences first.</longdesc>
   <parameters>
     <parameter name="command" required="1"><content type="string"/><shortdesc lang="en">The agent with its options</shortdesc></parameter>
-    <parameter name="of" required="1"><content type="string"/><shortdesc lang="en">The node whose power it cuts</shortdesc></parameter>
+    <parameter name="of" required="1"><content type="string"/><shortdesc lang="en">The node to fence</shortdesc></parameter>
     <parameter name="limit"><content type="integer"/><shortdesc lang="en">Seconds after which the next fence device is tried</shortdesc></parameter>
     <parameter name="important"><content type="string"/><shortdesc lang="en">Resources, the most important first</shortdesc></parameter>
-    <parameter name="first"><content type="string"/><shortdesc lang="en">Of two nodes, who goes on where none of them is in use</shortdesc></parameter>
+    <parameter name="first"><content type="string"/><shortdesc lang="en">The survivor of a split if none of these is active</shortdesc></parameter>
   </parameters>
   <actions>
     <action name="on" automatic="0"/>
@@ -71,5 +71,5 @@ case $action in
 </resource-agent>
 END
     ;;
-  *) echo "$0: '$action' is nothing that it does" >&2; exit 1 ;;
+  *) echo "$0: unknown action '$action'" >&2; exit 1 ;;
 esac

@@ -4,7 +4,7 @@
 # Nothing is written until it exits with 4 or 7: then the peer cannot take over with its older replica.
 # shellcheck disable=SC2154
 resource=$1 first_node=$2 use=${4:-one}
-# 5: the peer is taken for dead, as with manual failover
+# 5: the peer is assumed dead, as with manual failover
 [ -e /var/lib/cairn/pacemaker/decides ] || exit 5
 # shellcheck source=/dev/null
 . /usr/local/lib/cairn/replica.sh
@@ -28,7 +28,7 @@ look_at_peer() {
 }
 
 # The peer may have been cut off a moment ago. The second write returns only once Corosync has settled on a membership,
-# which Pacemaker's view may lag behind; if the peer is in that, it has received the first one.
+# which Pacemaker's view may lag behind; if the peer is a member, it has received the first write.
 peer_knows_its_ban() {
   ban_peer || return 1
   # DRBD does not end the handler when the peer reconnects (drbd_receiver.c, conn_disconnect)
@@ -47,12 +47,12 @@ peer_knows_its_ban() {
   esac
 }
 
-# Dual primary: only one can go on. The first of the two is quicker, so that not both are fenced; it may itself have to
+# Dual primary: only one node can continue. The first node acts sooner, so that they do not fence each other; it may have to
 # wait for up to 30 s, see fence_cairn.
 fence_peer() {
   is_primary || return 1
   [ "$self" = "$first_node" ] || sleep 45
-  say warning "the replica on $peer is disconnected while it is in use: $peer is fenced"
+  say warning "the replica on $peer is disconnected in dual-primary mode: fencing $peer"
   stonith_admin --reboot "$peer" --timeout=120 > /dev/null 2>&1
 }
 
@@ -60,18 +60,18 @@ read_state
 if ! is_primary; then
   judge_replica
   if [ "$replica" = unusable ] || is_banned "$self"; then
-    say err "not promoted: the replica here may lack writes of $peer"
+    say err "not promoted: the local replica may lack writes from $peer"
     exit 1
   fi
 fi
 
 # DRBD calls the handler once for each disconnect (drbd_receiver.c, conn_disconnect): a primary whose handler gave up would
-# stay suspended after the peer is fenced at last. A promotion keeps the peer from connecting, so that one does give up.
+# stay suspended after the peer is finally fenced. A promotion keeps the peer from connecting, so its handler does time out.
 tries=0
 while [ -n "$state" ] && ! is_connected && { is_primary || [ $tries -lt 300 ]; }; do
   look_at_peer
   if [ $seen = unknown ] || is_banned "$self"; then
-    : # of two that ban each other, both would write
+    : # if two nodes banned each other, both would write
   elif [ $seen = offline ]; then
     if ban_peer; then
       say warning "$peer is fenced or shut down, and may not take over until it is resynchronized"
@@ -85,7 +85,7 @@ while [ -n "$state" ] && ! is_connected && { is_primary || [ $tries -lt 300 ]; }
     exit 4
   fi
   tries=$((tries + 1))
-  [ $tries != 120 ] || say crit "$peer is not fenced yet, so I/O stays suspended; 'cairn status' shows the way out"
+  [ $tries != 120 ] || say crit "$peer is not fenced yet, so I/O stays suspended; 'cairn status' shows how to recover"
   if [ $tries -lt 120 ]; then sleep 0.5; else sleep 2; fi
   read_state
 done

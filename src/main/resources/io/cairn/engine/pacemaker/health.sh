@@ -15,7 +15,7 @@ dead_parts() {
   # DEAD PARTS
 }
 
-# A unit without a process of its own, of whose parts none runs and one has failed: it never came up.
+# A unit without a process of its own, with no running part and at least one failed part: it never came up.
 has_only_failed_parts() {
   [ "$main_pid" = 0 ] && all=$(parts "$unit") && [ -n "$all" ] || return 1
   # shellcheck disable=SC2086
@@ -41,7 +41,7 @@ read_unit() {
 }
 
 # With RestartSec= of some seconds a unit never reaches systemd's start limit, and so never fails. Here three restarts
-# within five minutes do.
+# within five minutes count as a failure.
 is_looping() {
   [ "$restarts" != 0 ] || { [ ! -e "$run/restarts-$unit" ] || rm -f "$run/restarts-$unit"; return 1; }
   counted=$restarts since=0
@@ -105,7 +105,7 @@ forget_checks() { rm -f "$run/silent-$1" "$run/answered-$1" "$run/restarts-$1"; 
 # The share of the last minute, in percent, in which a task waited for a CPU (Linux, Documentation/accounting/psi.rst).
 cpu_pressure() { sed -n 's/^some .*avg60=\([0-9]*\).*/\1/p' "$1" 2> /dev/null | grep . || echo 0; }
 
-# A lack of CPU time is no hang, and a restart adds crash recovery to the load. Either the check itself did not get to its
+# CPU starvation is not a hang, and a restart adds crash recovery to the load. Either the check itself did not reach its
 # verdict on a saturated node, or it gave up while the service's own processes waited for a CPU, as stopped ones never do.
 is_starved() {
   case $result:$reason in
@@ -142,7 +142,7 @@ judge_check() {
   fi
 }
 
-# Sets $failed to words KIND:UNIT, where KIND is ended, silent or fatal; and $pending where something is not decided yet.
+# Sets $failed to words KIND:UNIT, where KIND is ended, silent or fatal; and $pending if a result is still outstanding.
 examine() { # [units-only]
   failed='' pending='' checked='' mounts=''
   read_clock

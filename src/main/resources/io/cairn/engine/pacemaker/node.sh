@@ -13,7 +13,7 @@
 
 say() { logger --tag cairn-node --priority "daemon.$1" "$resource: $2"; }
 
-publish() { # NAME VALUE; fails where that is no change
+publish() { # NAME VALUE; fails if the value is unchanged
   known=''
   [ ! -e "$run/attribute-$1" ] || read -r known < "$run/attribute-$1"
   [ "$known" != "$2" ] && attrd_updater --name "$1" --update "$2" && echo "$2" > "$run/attribute-$1"
@@ -67,7 +67,7 @@ compare_with_peer() {
   if [ $worse -lt 3 ]; then
     publish "cairn-avoid-$resource" no
   elif publish "cairn-avoid-$resource" yes; then
-    say warning "$peer is preferred: trouble $trouble here (4: no carrier, 2: no ping, 1: no local data), $theirs there"
+    say warning "$peer is preferred: trouble score $trouble on this node (4: no carrier, 2: no ping, 1: no local data), $theirs on the peer"
   fi
 }
 

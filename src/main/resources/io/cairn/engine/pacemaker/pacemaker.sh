@@ -39,7 +39,7 @@ await_idle() {
   esac
 }
 
-# After a failure Pacemaker may never be idle: then it is enough that it neither starts nor stops anything here.
+# After a failure Pacemaker may never be idle: then it is enough that no resource agent is running on this node.
 await_agent() {
   tries=0
   while grep -q -s 'cairn/[s]tack' /proc/[0-9]*/cmdline; do
@@ -49,7 +49,7 @@ await_agent() {
   done
 }
 
-# Whether the command that asked for the hold still runs. By its name: one that logs in again has another "since".
+# Whether the command that asked for the hold still runs. Compares by name: a command that reconnects has another "since".
 is_wanted() {
   ! flock --wait "$1" "$lock" true || return 1
   now=$(sed 's/, since [^,]*$//' "$lock.holder")
@@ -63,14 +63,14 @@ reprobe() {
   else
     ids=$(held)
   fi
-  # another node may have seen to it
+  # another node may have done this already
   [ -n "$ids" ] || return 0
   /usr/lib/ocf/resource.d/cairn/node report || true
   for id in $ids; do crm_resource --refresh --resource "$id" > /dev/null 2>&1 || true; done
   await_idle || true
 }
 
-# A refresh probes on all nodes, and a second one would begin that again: so the DC has a minute's start.
+# A refresh probes on all nodes, and a second refresh would restart the probes: so the DC gets a minute's head start.
 await_dc() {
   tries=0
   while [ $tries -lt 20 ] && [ -n "$(held)" ]; do
@@ -92,7 +92,7 @@ case $verb in
   hold)
     systemctl --quiet is-active pacemaker.service || exit 0
     flock "$lock.held" cp "$lock.holder" "$lock.held"
-    # first the unit that ends the hold, for Cairn may be killed at any moment; one of an earlier command may just be ending
+    # start the unit that ends the hold first, because Cairn may be killed at any moment; an earlier command's may just be exiting
     systemd-run --quiet --collect --unit="cairn-pacemaker-goes-on-$$" --property=Restart=on-failure \
       --property=RestartSec=10 sh "$0" follow
     for id; do hold "$id"; done

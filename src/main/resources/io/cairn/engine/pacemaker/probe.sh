@@ -1,5 +1,5 @@
 #!/bin/sh
-# What a survey asks of a node about Corosync, Pacemaker, qdevice and SBD; one fact on each line.
+# Probe: the state of Corosync, Pacemaker, qdevice and SBD on a node; one fact on each line.
 # shellcheck disable=SC2154
 for service in corosync.service pacemaker.service corosync-qdevice.service sbd.service; do
   unit "$service"

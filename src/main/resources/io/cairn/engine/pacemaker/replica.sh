@@ -33,7 +33,7 @@ is_member() { crm_node --partition | tr ' ' '\n' | grep -qxF "$1"; }
 # A ban is the permanent node attribute cairn-behind-RESOURCE, set by the peer before it writes alone.
 is_banned() { [ "$(crm_attribute --node "$1" --name "cairn-behind-$resource" --query --quiet 2> /dev/null)" = yes ]; }
 
-# Only the node that set a ban lifts it. The lock keeps that from overtaking the ban of a new disconnect.
+# Only the node that set a ban lifts it. The lock keeps the lifting from racing with the ban for a new disconnect.
 ban_peer() {
   (
     flock 7
@@ -66,7 +66,7 @@ lift_ban_if_in_sync() {
 #
 # A node learns of its ban only while it is a cluster member. So a disconnected replica counts only if DRBD knows the peer
 # to be older, or if the two were connected since this node joined: then $run/current-RESOURCE exists. After a crash DRBD
-# says Consistent of a current and of a stale replica alike (drbd_nl.c, drbd_adm_attach); the word "operator" in that file,
+# reports Consistent for a current and a stale replica alike (drbd_nl.c, drbd_adm_attach); the word "operator" in that file,
 # from 'cairn failover', decides then.
 judge_replica() {
   proof=''

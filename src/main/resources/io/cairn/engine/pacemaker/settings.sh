@@ -9,7 +9,7 @@ client_networks() { # RESOURCE
   @networks@
 }
 
-read_tolerance() { # UNIT; in seconds, empty where it has no check
+read_tolerance() { # UNIT; in seconds, empty if the unit has no check
   tolerance=''
   @tolerances@
 }
@@ -18,7 +18,7 @@ check_health() { # UNIT; 0: it answers, 75: it is alive and still starting
   @checks@
 }
 
-read_repair() { # UNIT; shell, empty where the unit has to be restarted
+read_repair() { # UNIT; shell, empty if the unit has to be restarted
   repair=''
   @repairs@
 }

@@ -7,7 +7,7 @@ resource=${OCF_RESKEY_resource:-}
 target=cairn-$resource.target
 primary=cairn-primary-$resource.service
 mark=/var/lib/cairn/holder/$resource
-# Pacemaker forgets a failed start after its failure-timeout, without having tried again. This stays until the stack has run here.
+# Pacemaker forgets a failed start after its failure-timeout, without a retry. This file stays until the stack has run here.
 start_failure=/var/lib/cairn/pacemaker/start-failed-$resource
 
 load() {
@@ -22,7 +22,7 @@ say() { logger --tag cairn-stack --priority "daemon.$1" "$resource: $2"; last_wo
 # Pacemaker shows this line beside the failure (Pacemaker Administration, "Resource Agents").
 give_up() { echo "ocf-exit-reason:${1:-$last_words}" >&2; }
 
-# A unit that yields to another resource is stopped at times: systemd sees to that.
+# Omits units that yield to another resource: systemd stops those at times.
 units() {
   sed -n 's/^Wants=//p' "/etc/systemd/system/$target" | grep -v -e '^cairn-boot-' -e '^cairn-primary-' |
     while read -r unit; do
@@ -53,32 +53,32 @@ restart() { # UNIT
   systemctl start --no-block -- "$1" $(dead_parts "$1") "$target"
 }
 
-# A unit is restarted in place once in ten minutes. The next time Pacemaker restarts the whole stack, and moves it at last.
+# A unit is restarted in place once in ten minutes. The next time Pacemaker restarts the whole stack, and finally moves it.
 # While a file system is full it is restarted once a minute, and that does not count.
 recover() { # KIND UNIT
   read_repair "$2"
   case $1:$repair in
     fatal:*) [ -n "$full" ]; return ;;
     silent:) terminate "$2" ;;
-    silent:*) timeout 20 sh -c "$repair" && say warning "$2 is repaired"; return ;;
+    silent:*) timeout 20 sh -c "$repair" && say warning "$2 was repaired"; return ;;
   esac
   stamp=$run/restarted-$2 minutes=10
   [ -z "$full" ] || stamp=$run/retried-$2 minutes=1
   [ -z "$(find "$stamp" -mmin "-$minutes" 2> /dev/null)" ] || { [ -n "$full" ]; return; }
   : > "$stamp"
-  say warning "$2 is restarted"
+  say warning "restarting $2"
   restart "$2"
 }
 
-# The other node has the same full file system, and after failures on both nobody could even free space on it.
+# The other node has the same full file system, and after failures on both it would not even be mounted to free space.
 is_blocked_by_space() {
   case $failed in *fatal:*.mount* | *ended:*.mount*) return 1 ;; esac
-  is_full && say err 'a file system is full: nothing is moved'
+  is_full && say err 'a file system is full: not failing over'
 }
 
 monitor() {
   is_active || return 7
-  # no failure, and the time that it lasts does not count as silence
+  # suspended I/O is not a failure, and its duration does not count as time without an answer
   ! is_suspended || { for unit in $(units); do rm -f "$run/silent-$unit"; done; return 0; }
   # a probe only asks whether the stack is here, and changes nothing
   if [ "${OCF_RESKEY_CRM_meta_interval:-0}" = 0 ]; then
@@ -96,7 +96,7 @@ monitor() {
   done
 }
 
-# Until DRBD has noticed that its peer is dead, up to 22 s with a ping-int of 10 s (drbd.conf-8.4(5)), it refuses. Watchdog
+# DRBD refuses promotion until it notices the dead peer, up to 22 s with a ping-int of 10 s (drbd.conf-8.4(5)). Watchdog
 # fencing takes longer than that, and is only assumed: a peer that is still connected then is alive.
 drop_fenced_peer() {
   [ ! -e /etc/systemd/system/corosync.service.d/cairn-watchdog.conf ] || return 0
@@ -141,13 +141,13 @@ start() {
   if ! is_active; then
     await_peer || { give_up 'the replicas do not connect'; return 1; }
     judge_replica
-    [ "$replica" != unusable ] || { give_up 'the replica here may lack acknowledged writes'; return 1; }
+    [ "$replica" != unusable ] || { give_up 'the local replica may lack acknowledged writes'; return 1; }
     mkdir -p "${mark%/*}"
     echo "since $(date -u +%Y-%m-%dT%H:%M:%SZ)" > "$mark"
     promote || { rm -f "$mark"; give_up 'DRBD cannot be promoted'; return 1; }
   fi
   for unit in $(units); do forget_checks "$unit"; done
-  # bounded, for a unit in a restart loop keeps the job open
+  # with a timeout, because a unit in a restart loop keeps the job open
   timeout 30 systemctl start -- "$target"
   while examine; [ -z "$failed" ] && [ -n "$pending" ]; do sleep 1; done
   if [ -n "$failed" ] && ! is_blocked_by_space; then
@@ -157,13 +157,13 @@ start() {
   fi
 }
 
-# A process with an open file must not get the node fenced, which is what a failed stop does. Where the kernel holds the
+# A process with an open file must not get the node fenced, which is what a failed stop does. If the kernel holds the
 # file system, as for an NFS export or a loop device, only fencing helps: better at once than after the timeout.
 unmount() { # PATH UNIT
   signal=TERM in_vain=0
   while mountpoint --quiet -- "$1"; do
     holders=$(fuser --ismountpoint --kill "-$signal" --mount "$1" 2> /dev/null)
-    say warning "$1 is busy; ended: ${holders:-no process}"
+    say warning "$1 is busy; killed: ${holders:-no process}"
     case $holders in *[0-9]*) in_vain=0 ;; *) in_vain=$((in_vain + 1)) ;; esac
     [ $in_vain -lt 10 ] || { give_up "$1 is held by the kernel"; return 1; }
     signal=KILL

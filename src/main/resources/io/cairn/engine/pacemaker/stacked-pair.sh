@@ -1,7 +1,7 @@
 ## The resource agent for a stacked DRBD resource, installed on the nodes.
 # shellcheck disable=SC2013 # node names have no blanks
 # upper=RESOURCE stack=AGENT sh pair.sh start|stop|monitor|forget
-# Run by Pacemaker's agent: the DRBD resource of two nodes in use, and the one over it unless the third node may have that.
+# Run by Pacemaker's agent: manages the pair's lower DRBD resource, and the stacked one unless the third node may be its primary.
 export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 lower=${OCF_RESKEY_resource:-} upper=${upper:?}
 ours=cairn-ours-$upper
@@ -25,13 +25,13 @@ remember() {
   done
   return 0
 }
-# Of all, without asking who knows: no answer to that would pass for nobody.
+# Deletes the attribute on all nodes without querying it first: a failed query would look like an empty result.
 forget() {
   nodes=$(crm_node --partition) && [ -n "$nodes" ] || return 1
   for node in $nodes; do attrd_updater --node "$node" --name "$ours" --delete || return 1; done
 }
 
-# DRBD refuses while the third node is seen to have it, and for a moment while the two meet.
+# DRBD refuses while the third node is seen as primary, and for a moment while the two connect.
 promote() {
   mkdir -p "$marks"
   echo "since $(date -u +%Y-%m-%dT%H:%M:%SZ)" > "$marks/$upper"
@@ -44,7 +44,7 @@ promote() {
   done
 }
 
-# Only at the second look: where the third node had it, that takes it up again within 15 s.
+# Only on the second monitor run: if the third node was primary, it promotes itself again within 15 s.
 take_if_free() {
   case $(state) in
     *' ro:Secondary/Secondary ds:UpToDate/'*) ;;
@@ -53,11 +53,11 @@ take_if_free() {
   [ -e "$free" ] || { mkdir -p "${free%/*}"; : > "$free"; return 0; }
   rm -f "$free"
   promote 1 || return 0
-  say notice 'the third node does not have it in use: it is started here'
+  say notice 'the third node is not primary: starting the resource on this node'
   systemctl start --no-block -- "$target"
 }
 
-# Pacemaker asks once whether anything is here, also while it only looks on: nothing changes by that.
+# False for a probe, which Pacemaker also runs in maintenance mode: a probe must change nothing.
 is_regular() { [ "${OCF_RESKEY_CRM_meta_interval:-0}" != 0 ]; }
 
 monitor() {
@@ -82,7 +82,7 @@ start() {
     systemctl start -- "$target"
     stack start "$upper"
   else
-    say warning 'the third node may have it in use: it is not started here before that says no'
+    say warning 'the third node may be primary: not starting the resource until that node is seen as secondary'
   fi
 }
 

@@ -2,12 +2,12 @@
 waited=0
 while :; do
   case $(sed -n 's/^ *@minor@: cs://p' /proc/drbd) in
-    PausedSync*u??) why='the resync is paused on this node. To go on: drbdadm resume-sync @resource@' ;;
-    PausedSync*) why='the resync is paused on the other node. To go on, there: drbdadm resume-sync @resource@' ;;
+    PausedSync*u??) why='the resync is paused on this node. To resume it: drbdadm resume-sync @resource@' ;;
+    PausedSync*) why='the resync is paused on the other node. To resume it, run on that node: drbdadm resume-sync @resource@' ;;
     *Sync*|WFBitMap*|Verify*) why= ;;
-    Ahead*|Behind*) why='more is written than the line can carry; the rest is copied when that ends' ;;
+    Ahead*|Behind*) why='more is written than the replication link can carry; the resync follows when the load drops' ;;
     WF*|Unconnected*|Timeout*|BrokenPipe*|NetworkFailure*|ProtocolError*|TearDown*)
-      why='the other node is out of reach; it goes on when that is back' ;;
+      why='the other node is unreachable; the resync resumes when it reconnects' ;;
     *) break ;;
   esac
   case $why in ''|more*) waited=0 ;; *) waited=$((waited + 1)) ;; esac

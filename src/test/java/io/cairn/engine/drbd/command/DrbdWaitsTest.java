@@ -38,7 +38,7 @@ class DrbdWaitsTest {
             new ScriptedNode.Ran(
                 0,
                 """
-                ... more is written than the line can carry; the rest is copied when that ends
+                ... more is written than the replication link can carry; the resync follows when the load drops
                 ... about to begin
                 """));
   }
@@ -53,14 +53,15 @@ class DrbdWaitsTest {
     ScriptedNode.Ran ran = paused("r--u--");
     assertThat(ran.exit()).isEqualTo(1);
     assertThat(ran.said())
-        .endsWith("\nthe resync is paused on this node. To go on: drbdadm resume-sync r0\n");
+        .endsWith("\nthe resync is paused on this node. To resume it: drbdadm resume-sync r0\n");
   }
 
   @Test
   void saysThatTheOtherNodeHasPausedAResync() throws Exception {
     assertThat(paused("r-p---").said())
         .endsWith(
-            "\nthe resync is paused on the other node. To go on, there: drbdadm resume-sync r0\n");
+            "\nthe resync is paused on the other node. To resume it, run on that node:"
+                + " drbdadm resume-sync r0\n");
   }
 
   @Test

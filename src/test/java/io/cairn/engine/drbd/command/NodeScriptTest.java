@@ -141,7 +141,7 @@ class NodeScriptTest {
     assertThat(upAfterGrowing("/dev/old-end"))
         .isEqualTo(
             """
-            r0: VOLUME gets its 4096 bytes back: DRBD was not told yet that it is larger
+            r0: shrinking VOLUME back to 4096 bytes: it was extended, but DRBD was not resized yet
             lvreduce --yes --force --size 4096b -- VOLUME
             adjust
             """);

@@ -131,7 +131,7 @@ class ResyncScriptTest {
     assertThat(asked()).isEqualTo(CREATE);
     assertThat(said())
         .isEqualTo(
-            "r0: vg-a/data.before-resync has the last consistent state of this copy while it is resynced\n");
+            "r0: vg-a/data.before-resync has the last consistent state of this replica during the resync\n");
   }
 
   @Test
@@ -144,8 +144,8 @@ class ResyncScriptTest {
 
   @ParameterizedTest
   @CsvSource({
-    "Inconsistent/UpToDate, this copy is not consistent",
-    "Negotiating/UpToDate, this copy is not consistent"
+    "Inconsistent/UpToDate, this replica is not consistent",
+    "Negotiating/UpToDate, this replica is not consistent"
   })
   void takesNoneOfACopyThatIsWorthNothing(String disks, String why) throws Exception {
     run("before", "thin", "cs:WFSyncUUID ro:Secondary/Primary ds:" + disks, 4096);
@@ -171,13 +171,13 @@ class ResyncScriptTest {
   void neverReplacesOneThatIsThere() throws Exception {
     refused(
         VOLUMES + KEPT,
-        "one is there already, and it is kept: this copy was last consistent then",
+        "one already exists and is kept: it has the last consistent state of this replica",
         4);
   }
 
   @Test
   void takesNoneOfWhatIsNotCairns() throws Exception {
-    refused(VOLUMES.replace("cairn:test", "x"), "the volume is not of this cluster", 4096);
+    refused(VOLUMES.replace("cairn:test", "x"), "the volume does not belong to this cluster", 4096);
   }
 
   @Test
@@ -190,7 +190,7 @@ class ResyncScriptTest {
   void takesNoneWhereTheResyncCouldFillThePool() throws Exception {
     refused(
         VOLUMES.replace("41.00", "55.00"),
-        "the pool pool is too full: data 55.00 %, and up to 4096 MiB more with it",
+        "the pool pool is too full: data 55.00 %, and up to 4096 MiB more with a snapshot",
         327_680);
   }
 
@@ -229,7 +229,7 @@ class ResyncScriptTest {
     awaitEnd("lvremove");
     assertThat(asked()).isEqualTo("lvcreate\nlvremove --yes -- vg-a/data.before-resync\n");
     assertThat(said())
-        .isEqualTo("r0: no snapshot before the resync: LVM did not make one within 0 s\n");
+        .isEqualTo("r0: no snapshot before the resync: LVM did not create one within 0 s\n");
   }
 
   @Test
@@ -262,7 +262,7 @@ class ResyncScriptTest {
   void removesItAfterTheResync() throws Exception {
     volumes(VOLUMES + KEPT);
     run("after", "thin", DONE, 0);
-    awaitEnd("is removed");
+    awaitEnd("was removed");
     assertThat(asked()).isEqualTo("lvremove --yes -- vg-a/data.before-resync\n");
   }
 
