@@ -2,10 +2,10 @@
 if [ "$(id -u)" != 0 ]; then echo "@noRoot@, and logged in as $(id -un)" >&2; exit 1; fi
 @createLocks@; exec 8>>@lock@.next 9>>@lock@
 busy() { echo "@busy@: $(cat @lock@.holder 2>/dev/null)" >&2; exit 1; }
-# one waits at a time: who logs in anew lets go of it only when nobody else can take it then
+# one waiter at a time: a command that reconnects releases the lock only when no other can take it
 flock --timeout 10 8 || busy
 echo '@claiming@'
-# a connection that was closed a moment ago lets go of it as soon as its shell sees the end
+# a connection that was just closed releases the lock as soon as its shell sees end of file
 flock --timeout 3 9 || busy
 exec 8>&-
 if [ -z "$(find @formerLock@ -maxdepth 0 -user 0 -type l 2>/dev/null)" ]; then

@@ -32,7 +32,7 @@ still_blocked() { # KEY
   read -r blocked_since blocked_pid blocked_name < "$blocked_dir/$1"
   read -r uptime_now _ < /proc/uptime
   [ $((${uptime_now%.*} - blocked_since)) -lt 600 ] || return 1
-  # killed, and yet asleep: a process that merely has the same number has no SIGKILL pending
+  # killed, but still in state D: a process that merely has the same PID has no SIGKILL pending
   [ "$(grep -csE '^(State:.D|ShdPnd:.*[13579bdf]..$)' "/proc/$blocked_pid/status")" = 2 ]
 }
 
@@ -104,7 +104,7 @@ sample_workers() {
         for (n = split(workers, all, " "); n > 0; n--) {
           split(all[n], worker, ":"); pids = ""; total = best = 0
           visit(worker[2])
-          # where /proc does not show it, it counts as working
+          # a worker that /proc does not show counts as working
           kind = best == 3 || !(worker[2] in name) ? "R" : best == 2 ? "D" : "S"
           file = directory "/tree." worker[1]
           printf "%s %s %d %s %s\n", kind, chosen, total, substr(pids, 2), name[chosen] > file
@@ -122,7 +122,7 @@ watch_worker() { # N
   [ ! -s "$D/worker.$1" ] || read -r job key < "$D/worker.$1"
   [ ! -s "$D/state.$1" ] || read -r last_job age idle seen < "$D/state.$1"
   if [ "$job" = "$last_job" ]; then age=$((age + 1)); else age=0 idle=0 seen=''; fi
-  # a sample is not free: none for a quick job, few for one that works
+  # sampling is expensive: none for a quick job, few for one that makes progress
   if [ "$idle" != 0 ] || { [ "$age" -lt 4 ] && [ $((age + worker_number)) -gt 1 ]; } ||
     { [ "$age" != 0 ] && [ $((age % 4)) = 0 ]; }; then
     [ -n "$sampled" ] || sample_workers
@@ -135,13 +135,13 @@ watch_worker() { # N
   echo "$job $age $idle $seen" > "$D/state.$1"
 }
 
-# Kills the worker and all below it, itself first. What cannot die now dies when its I/O returns.
+# Kills the worker, then its descendants. A process that cannot die now dies when its I/O returns.
 abandon_worker() { # N
   read -r job age idle _ < "$D/state.$1"
   read -r current key < "$D/worker.$1"
   [ -n "$sampled" ] || sample_workers
   read -r kind pid _ pids name < "$D/tree.$1"
-  # it has just gone on to the next job
+  # the worker has just moved on to the next job
   [ "$current" = "$job" ] || return 0
   # shellcheck disable=SC2086
   (IFS=,; kill -KILL $pids) 2> /dev/null

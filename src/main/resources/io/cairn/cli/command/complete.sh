@@ -1,6 +1,6 @@
 ## The completion program that bash, zsh and fish all run.
 # shellcheck disable=SC1007,SC1072,SC1073,SC1085,SC2086 # the case items are parameters; lists are split on purpose
-# the words after cairn, the last one unfinished, to what it can become; @files: the shell knows
+# maps the words after cairn, the last one unfinished, to its completions; @files: the shell completes file names
 file=cluster.yaml path= place=0 kind=
 describe() {
   commands= options= places=
@@ -13,7 +13,7 @@ argument() {
 @arguments@
   esac
 }
-# the keys right below a section of the file, as far as it is written one a line
+# the keys directly below a section of the cluster file, if written one per line
 names() {
   case $file in "~/"*) file=$HOME/${file#"~/"} ;; esac
   [ -r "$file" ] && awk -v section="$1:" '
@@ -28,7 +28,7 @@ while [ $# -gt 1 ]; do
   word=$1
   shift
   [ "$word" = "=" ] && continue
-  # after help come the words of a command, as without it
+  # help is followed by the words of a command
   [ "$path$word" = help ] && continue
   if [ -n "$kind" ]; then
     [ "$kind" = cluster ] && file=$word
@@ -50,7 +50,7 @@ if [ -z "$kind" ]; then
   [ -z "$commands" ] || { printf '%s\n' $commands; exit; }
   set -- $places
   while [ $# -gt 1 ] && [ "$place" -gt 0 ]; do shift; place=$((place - 1)); done
-  # past the last place, unless that takes many
+  # nothing after the last positional argument, unless that is repeatable
   case ${1:-} in *...) kind=${1%...} ;; *) [ "$place" -gt 0 ] || kind=${1:-} ;; esac
 fi
 case $kind in

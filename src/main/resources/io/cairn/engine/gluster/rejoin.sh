@@ -1,6 +1,6 @@
 ## Gives a reinstalled server its former UUID and peers, which it reads from standard input.
 read -r id version
-[ -n "$version" ] || { echo 'the others do not know it by its name' >&2; exit 1; }
+[ -n "$version" ] || { echo 'no GlusterFS peer knows this node by its name' >&2; exit 1; }
 exec 9> /run/cairn/lock/gluster
 flock 9
 if gluster volume info @volume@ > /dev/null 2>&1; then exit 0; fi

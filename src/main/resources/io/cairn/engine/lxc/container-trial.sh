@@ -1,7 +1,7 @@
 ## The restore test of a container, installed on the nodes.
 # sh container-trial.sh NAME FOLDER [TEST]
 # Starts the copy of the container NAME that is in FOLDER, without a network, until its services are up and TEST
-# succeeds in it; then ends it.
+# succeeds in it; then stops it.
 set -eu
 export LC_ALL=C
 name=$1 from=$2 ready=${3:-true}
@@ -20,7 +20,7 @@ trap 'exit 1' HUP INT TERM
 [ -d "$from/rootfs" ] || { echo "the backup has no files of $name" >&2; exit 1; }
 mkdir -p "$run/files"
 mount --bind "$from" "$run/files"
-# what runs here for good keeps its memory
+# leave memory for the production workloads
 memory=$(awk '$1 == "MemAvailable:" { printf "%d", $2 * 768 }' /proc/meminfo)
 grep -v -e '^lxc\.net\.' -e '^lxc\.rootfs\.path' -e '^lxc\.cgroup2\.memory\.' "$from/config" > "$run/config"
 cat >> "$run/config" <<END
@@ -33,11 +33,11 @@ waited=0 state=
 while [ -e "$run/files/rootfs/usr/lib/systemd/systemd" ] || [ -e "$run/files/rootfs/lib/systemd/systemd" ]; do
   state=$(inside systemctl is-system-running 2> /dev/null || true)
   case $state in running | degraded) break ;; esac
-  [ $waited -lt 150 ] || { echo "$name starts from its backup, and its services do not: ${state:-no answer}" >&2; exit 1; }
+  [ $waited -lt 150 ] || { echo "$name starts from its backup, but its services do not: ${state:-no answer}" >&2; exit 1; }
   waited=$((waited + 1)); sleep 2
 done
 waited=0
 until inside sh -c "$ready" > /dev/null 2>&1; do
-  [ $waited -lt 150 ] || { echo "$name starts from its backup, and does not answer" >&2; exit 1; }
+  [ $waited -lt 150 ] || { echo "$name starts from its backup, but does not answer" >&2; exit 1; }
   waited=$((waited + 1)); sleep 2
 done

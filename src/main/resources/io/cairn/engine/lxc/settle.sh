@@ -1,7 +1,7 @@
 #!/bin/sh
 # sh -eu settle.sh new|clone|again HOST_NAME ADDRESS none|dhcp|static RESOLV_CONF
 # Runs on the node, with the node's programs, in a container's root directory. Every path is relative, and the mount follows
-# no symbolic link: test(1) takes one for a file that is not there.
+# no symbolic link: test(1) treats one as a missing file.
 occasion=$1 host=$2 address=$3 network=$4 servers=$5
 umask 022
 [ -d etc ] || { echo "$host has no directory /etc; its host name is not set" >&2; exit 0; }

@@ -16,7 +16,7 @@ if [ -z "$image" ]; then
   if [ ! -e "$image" ] || ! is_whole "$image"; then
     progress "fetching $name from cloud.debian.org"
     fetch "$name" "$image.part"
-    is_whole "$image.part" || { echo "$name is not what SHA512SUMS there says; try again later" >&2; exit 1; }
+    is_whole "$image.part" || { echo "$name does not match its checksum in SHA512SUMS; try again later" >&2; exit 1; }
     mv --force -- "$image.part" "$image"
   fi
 fi

@@ -3,12 +3,12 @@
 ## as an open file, because its user may not enter the directory. wr_bytes counts the guest's writes, not QEMU's own to a
 ## qcow2 (QEMU's QMP reference, BlockDeviceStats). For the video device see DomainXml.VIDEO.
 # sh machine-trial.sh NAME FILE FORMAT MIB
-# Starts a machine from FILE, a copy of the disk of NAME, without a network card, until it writes to it; then ends it.
+# Boots a VM from FILE, a copy of the disk of NAME, without a NIC, until the guest writes to the disk; then kills it.
 set -eu
 export LC_ALL=C
 name=$1 disk=$2 format=$3 memory=$4
 [ -f "$disk" ] && [ ! -L "$disk" ] || { echo "the backup has no disk of $name" >&2; exit 1; }
-# what runs here for good keeps its memory
+# leave memory for the production workloads
 spare=$(awk '$1 == "MemAvailable:" { printf "%d", $2 / 2048 }' /proc/meminfo)
 [ "$memory" -le "$spare" ] || memory=$spare
 run=$(mktemp -d /run/cairn-machine-trial.XXXXXX) qemu=
@@ -32,7 +32,7 @@ until grep -q -s '^virtio0: .* wr_bytes=[1-9]' "$run/said"; do
     echo "$name does not start from its backup" >&2
     exit 1
   }
-  [ $waited -lt 150 ] || { echo "$name, started from its backup, has not written to its disk in five minutes; if it waits for a person, write try-backup: false" >&2; exit 1; }
+  [ $waited -lt 150 ] || { echo "$name, started from its backup, has not written to its disk in five minutes; if it waits for input, set try-backup: false" >&2; exit 1; }
   echo 'info blockstats' >&5
   waited=$((waited + 1)); sleep 2
 done

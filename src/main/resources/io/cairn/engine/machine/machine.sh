@@ -1,7 +1,7 @@
 ## The script that the unit of a KVM guest runs; installed on the nodes.
 # sh machine.sh start|follow|stop|shut-down|end|measure|hold|let-go NAME
-# Run by cairn-machine-NAME.service, and by Cairn: measure writes down how large the machine sees its disk; hold
-# keeps it still while snapshots are taken.
+# Run by cairn-machine-NAME.service, and by Cairn: measure records the disk size that the guest sees; hold
+# quiesces the guest while snapshots are taken.
 set -eu
 export LC_ALL=C
 verb=$1 name=$2
@@ -27,11 +27,11 @@ case $verb in
   measure) measure ;;
   follow)
     tail --follow --sleep-interval=2 --pid="$(cat "/run/libvirt/qemu/$name.pid")" /dev/null
-    # libvirt learns of it a moment later
+    # libvirt notices the exit a moment later
     waited=0
     while [ $waited -lt 30 ]; do
       case $(state) in
-        'shut off (crashed)' | 'shut off (failed)') echo 'QEMU ended with an error' >&2; exit 1 ;;
+        'shut off (crashed)' | 'shut off (failed)') echo 'QEMU exited with an error' >&2; exit 1 ;;
         'shut off'*) exit 0 ;;
       esac
       waited=$((waited + 1)); sleep 1
@@ -48,20 +48,20 @@ case $verb in
       waited=$(($(up) - begun))
       # shellcheck disable=SC2170 # the parameter is a number
       if [ $waited -ge @timeout@ ]; then
-        echo "it was asked to stop @timeout@ s ago, and is $now: pulling its plug" >&2
+        echo "the VM is still $now @timeout@ s after the shutdown request: forcing it off" >&2
         libvirt destroy -- "$name"
         exit 0
       fi
-      # a system that is just booting does not see the button
+      # a guest that is still booting misses the ACPI power button event
       [ "$((waited / 20))" = "$asked" ] || libvirt shutdown -- "$name" || true
       asked=$((waited / 20)); sleep 1
     done ;;
   end) case $(state) in 'shut off'*) ;; *) libvirt destroy -- "$name" ;; esac ;;
   hold)
     case $(state) in 'shut off'*) exit 0 ;; esac
-    # what the kernel inside has not written yet, only the agent there can have it write
+    # only the guest agent can make the guest kernel flush its dirty data
     timeout 20 virsh --quiet --connect qemu:///system domfsfreeze -- "$name" > /dev/null 2>&1 ||
-      echo "no agent answers in $name: its file systems are kept as after a loss of power" >&2
+      echo "no guest agent answers in $name: the snapshot of its file systems is only crash-consistent" >&2
     libvirt suspend -- "$name" ;;
   let-go)
     case $(state) in paused*) libvirt resume -- "$name" ;; esac

@@ -1,8 +1,8 @@
 #!/bin/sh
 # Functions of a survey. They print "unbooted SECONDS" for a VM that has neither written to its disk nor sent a packet since
-# it was started, as is so while a boot loader waits or loops; nothing if the disk's counter cannot be read.
+# it was started, as when a boot loader waits or loops; nothing if the disk's counter cannot be read.
 
-# What a VM sends, its interface on the node receives.
+# Packets that a VM sends count as received on its interface on the node.
 has_sent() { { read -r packets < "/sys/class/net/$1/statistics/rx_packets"; } 2> /dev/null && [ "$packets" != 0 ]; }
 
 # QEMU writes to no storage but the VM's disk: its log goes to virtlogd (libvirt's qemu.conf, stdio_handler).

@@ -1,12 +1,12 @@
 ## The script that the unit of a Xen guest runs; installed on the nodes.
 # sh xen.sh start|stop|shut-down|end|state|hold|let-go NAME
-# Run by cairn-machine-NAME.service, and by Cairn: hold keeps a machine still while snapshots are taken.
+# Run by cairn-machine-NAME.service, and by Cairn: hold pauses the guest while snapshots are taken.
 set -eu
 export LC_ALL=C
 verb=$1 name=$2
 run=/run/cairn/machines/$name
 
-# running, paused or ending; nothing where there is none (xl(1), list: r b p s c d)
+# running, paused or ending; nothing if the domain does not exist (xl(1), list: r b p s c d)
 state() {
   flags=$(xl list "$name" 2> /dev/null | awk 'NR == 2 { print $5 }')
   case $flags in
@@ -41,16 +41,16 @@ case $verb in
       waited=$(($(up) - begun))
       # shellcheck disable=SC2170 # the parameter is a number
       if [ $waited -ge @timeout@ ]; then
-        echo "it was asked to stop @timeout@ s ago, and is $now: pulling its plug" >&2
+        echo "the VM is still $now @timeout@ s after the shutdown request: forcing it off" >&2
         xl destroy "$name"
         break
       fi
-      # a system that is just booting does not hear it
+      # a guest that is still booting misses the shutdown request
       [ "$((waited / 20))" = "$asked" ] || xl shutdown "$name" || true
       asked=$((waited / 20)); sleep 1
     done ;;
   end)
-    # whoever has followed it was killed: nobody would see its end
+    # the xl process that monitored the domain was killed: nothing would notice its shutdown
     [ -z "$(state)" ] || xl destroy "$name"
     forget_seed ;;
   hold) [ -z "$(state)" ] || xl pause "$name" ;;

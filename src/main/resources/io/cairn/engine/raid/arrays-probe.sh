@@ -12,7 +12,7 @@ for md in /sys/block/md*/md; do
     state=; { read -r state < "$member/state"; } 2>/dev/null || :
     path=
     while IFS='=' read -r key value; do [ "$key" != DEVNAME ] || path=/dev/$value; done 2>/dev/null < "$member/block/uevent" || :
-    # of a disk that is gone only the link is left
+    # for a removed disk only the link remains
     [ -n "$path" ] || { device=$(readlink -f "$member/block") && path=/dev/${device##*/}; } || continue
     mapped=; { read -r mapped < "$member/block/dm/name"; } 2>/dev/null && path=/dev/mapper/$mapped
     echo "member $path $state"

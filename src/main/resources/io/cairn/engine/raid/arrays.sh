@@ -11,7 +11,7 @@ for md in /sys/block/md*/md; do
   device=${md#/sys/block/}; device=/dev/${device%/md}
   uuid=$(mdadm --detail --export "$device" | sed -n 's/^MD_UUID=//p')
   sed -n '/^# BEGIN Cairn array /,/^# END Cairn array /p' @mdadmConf@ | grep -q " UUID=${uuid:-none}\$" || continue
-  echo "$device waits for a member: it is started without"
+  echo "$device is missing a member: starting it degraded"
   mdadm --run "$device" || failed=1
 done
 exit "$failed"

@@ -1,11 +1,11 @@
 #!/bin/bash
 # ready.sh PROTOCOL MODE HOST PORT FLOATING_IP AUTHORITY PATH
-# Asks a server one question in its own protocol, with nothing but the builtins of bash.
+# Sends a server one request in its own protocol, using only bash builtins.
 #
 #   MODE         strict: only PROTOCOL is an answer. guess: PROTOCOL was inferred from the port number, so any sign of
 #                life in another protocol is an answer too.
 #   HOST         empty for the local address that listens on PORT; FLOATING_IP, if given, is preferred among those
-#   AUTHORITY    for the Host header of HTTP; empty for the address that is asked
+#   AUTHORITY    for the Host header of HTTP; empty for the address that is probed
 #
 # Exit status: 0 it answers, 75 it is starting, 1 it does not answer. The last two print one line on stderr.
 #
@@ -95,7 +95,7 @@ accepts() {
   return 1
 }
 
-# Ends after a read that returned that status; above 128 it timed out.
+# Exits after a read that returned the given status; above 128 it timed out.
 no_reply() {
   [ "$1" -gt 128 ] || foreign "the connection was closed without a reply"
   [ "$mode" = guess ] && [ -n "$listener" ] && accepts 2 && finish 0
@@ -155,7 +155,7 @@ ask_mysql() {
   foreign
 }
 
-# Ends the script if bytes begins such a packet. A handshake that is broken off counts towards max_connect_errors,
+# Exits if bytes starts with such a packet. An aborted handshake counts towards max_connect_errors,
 # after which the server blocks the host; a refused login does not (MariaDB, sql/hostname.h, sum_connect_errors).
 mysql_greeting() {
   local kind=${bytes[4]} user=cairn-ready sequence
@@ -165,7 +165,7 @@ mysql_greeting() {
   ((kind == 10 || bytes[0] + 256 * bytes[1] != 1053)) || finish 1 "the server is shutting down"
   ((kind == 10)) || finish 0
   # HandshakeResponse41, with CLIENT_PROTOCOL_41, CLIENT_SECURE_CONNECTION, CLIENT_PLUGIN_AUTH and no password. It
-  # names a plugin that no account has, so that the server goes on with AuthSwitchRequest.
+  # names a plugin that no account has, so that the server continues with AuthSwitchRequest.
   mysql_is_local && user=mariadb.sys
   send "\x32\0\0\1\1\x82\x08\0\0\0\0\1\x21\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0%s\0\0none\0" $user
   while receive 4; do
@@ -250,7 +250,7 @@ ask_https() {
   finish 0
 }
 
-# Sends nothing. A MySQL server on an unusual port is known by its greeting, and must not be left in mid-handshake.
+# Sends nothing. A MySQL server on an unusual port is recognized by its greeting, and must not be left in mid-handshake.
 ask_tcp() {
   connect
   receive 5 0.3 && mysql_greeting

@@ -1,8 +1,8 @@
 ## The restore test of a service, installed on the nodes.
 # unshare --mount --net --propagation slave -- sh service-trial.sh UNIT FOLDER PLACE TEST
-# Starts the service UNIT until TEST succeeds, with FOLDER/PLACE in the place of its file system PLACE; then ends it.
-# That is in a system of its own, which has the files of this one and forgets what is written to them. Nothing starts
-# there but what UNIT needs, and every address leads back to itself (ip-route(8), local).
+# Runs the service UNIT until TEST succeeds, with FOLDER/PLACE mounted at its mount point PLACE; then stops it.
+# It runs in a container on an overlay of the node's files, whose writes are discarded. Only the dependencies of UNIT
+# start there, and every address is routed to loopback (ip-route(8), local).
 set -eu
 export LC_ALL=C
 unit=$1 from=$2 place=$3 ready=$4
@@ -46,7 +46,7 @@ Type=oneshot
 ExecStart=/bin/sh /cairn-trial $unit
 StandardOutput=file:/cairn-said
 END
-# what runs here for good keeps its memory
+# leave memory for the production workloads
 memory=$(awk '$1 == "MemAvailable:" { printf "%d", $2 * 768 }' /proc/meminfo)
 timeout --kill-after=30 900 systemd-nspawn --quiet --register=no --boot --directory="$run/root" --machine="cairn-trial-$$" \
   --hostname="$(uname -n)" --kill-signal=SIGKILL --link-journal=no --resolv-conf=off --timezone=off --property="MemoryMax=$memory" \

@@ -11,7 +11,7 @@ patiently() {
         [ "$waited" -lt @lockSeconds@ ] || break ;;
       *) break ;;
     esac
-    [ "$waited" -gt 0 ] || progress 'waiting until another program has done its work with packages'
+    [ "$waited" -gt 0 ] || progress 'waiting for another process to release the apt or dpkg lock'
     waited=$((waited + @pauseSeconds@))
     sleep @pauseSeconds@
   done

@@ -5,11 +5,11 @@
 set -u
 unit=$1 rules=$2 family=$3 table=$4
 
-# the table and its chains have handles, too: behind their opening brace
+# the table and its chains have handles too, after their opening brace
 has_rules() { nft --handle list table "$family" "$table" 2> /dev/null | grep -q '[^{] # handle '; }
 
 restore() {
-  has_rules || ! systemctl --quiet is-active -- "$unit" || { nft --file "$rules" && echo "table $family $table was flushed, and is loaded again"; }
+  has_rules || ! systemctl --quiet is-active -- "$unit" || { nft --file "$rules" && echo "table $family $table was flushed: reloaded it"; }
 }
 
 # nft(8), "MONITOR"; 1.1 refuses its filter "destroy".

@@ -3,7 +3,7 @@
 # shellcheck disable=SC2154,SC2034 # the probe sets the inputs and reads the results
 # shellcheck disable=SC2086 # the line of states is meant to be split
 # shellcheck disable=SC2015 # "A && B || continue" skips unless all hold
-unit() { # sets $active, $enabled and $result of that unit; $active is empty where systemd does not answer
+unit() { # sets $active, $enabled and $result of that unit; $active is empty if systemd does not answer
   local name=$1 states="$unit_states" link state
   active=$other_units; enabled=; result=success
   case $states in *"$line_end$name "*) ;; *)

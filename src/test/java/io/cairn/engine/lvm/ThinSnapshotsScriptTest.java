@@ -203,7 +203,7 @@ class ThinSnapshotsScriptTest {
     row("data.every-1h-20261127T080000Z", TAGS, "-");
     Ran ran = run("1h:3600:1");
     assertThat(ran.exit()).isZero();
-    assertThat(ran.said()).contains("data.every-1h-20261127T070000Z stays: it is in use");
+    assertThat(ran.said()).contains("data.every-1h-20261127T070000Z is kept: it is in use");
     assertThat(names())
         .contains("data.every-1h-20261127T070000Z")
         .doesNotContain("data.every-1h-20261127T080000Z");
@@ -218,7 +218,7 @@ class ThinSnapshotsScriptTest {
     assertThat(ran.exit()).isEqualTo(1);
     assertThat(ran.said())
         .isEqualTo(
-            "vg0/pool is too full: data 70.00 %, metadata 10.01 %, the most is 70 %\nno snapshot"
+            "vg0/pool is too full: data 70.00 %, metadata 10.01 %, the limit is 70 %\nno snapshot"
                 + " every 1h\n");
     assertThat(ran()).isEmpty();
     write("fill", "  12.34 71.99");
@@ -234,7 +234,7 @@ class ThinSnapshotsScriptTest {
     Ran ran = run("1h:3600:1", "1d:86400:7");
     assertThat(ran.exit()).isEqualTo(1);
     assertThat(ran.said())
-        .contains("data.every-1h-20270101T000000Z is of the future")
+        .contains("data.every-1h-20270101T000000Z is dated in the future")
         .contains("cairn snapshot delete");
     assertThat(names()).last().isEqualTo("data.every-1d-20261127T092000Z");
   }
@@ -253,7 +253,8 @@ class ThinSnapshotsScriptTest {
     row("data.every-1h-20261127T090000Z", TAGS, "-");
     Ran ran = run(List.of("flock", folder + "/cairn.lock"), "1h:3600:1", "1d:86400:7");
     assertThat(ran)
-        .isEqualTo(new Ran(0, "Cairn is at work on this node: left for the next time\n"));
+        .isEqualTo(
+            new Ran(0, "a Cairn command is running on this node: postponed until the next run\n"));
     assertThat(ran()).isEmpty();
     assertThat(run("1h:3600:1").exit()).isZero();
     assertThat(ran()).hasSize(1);
@@ -266,7 +267,7 @@ class ThinSnapshotsScriptTest {
     tool("vgs", "echo '  1 cairn:erp'");
     assertThat(run("1h:3600:24").said()).contains("1 devices of vg0 are missing");
     tool("vgs", "echo '  0 theirs'");
-    assertThat(run("1h:3600:24").said()).contains("vg0 is not Cairn's");
+    assertThat(run("1h:3600:24").said()).contains("vg0 is not managed by Cairn");
     tool("vgs", "exit 5");
     assertThat(run("1h:3600:24").exit()).isEqualTo(1);
     assertThat(ran()).isEmpty();

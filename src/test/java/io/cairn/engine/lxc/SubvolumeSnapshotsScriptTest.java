@@ -171,7 +171,7 @@ class SubvolumeSnapshotsScriptTest {
     Files.delete(snapshots("mysql").resolve("every-1h-20261127T080000Z/.ro"));
     Ran ran = run("container", "mysql", "1h:3600:1");
     assertThat(ran.exit()).isEqualTo(1);
-    assertThat(ran.said()).contains("can be written to: it is no snapshot");
+    assertThat(ran.said()).contains("is writable, so it is not a snapshot");
     assertThat(names("mysql")).contains("every-1h-20261127T080000Z");
   }
 
@@ -221,7 +221,7 @@ class SubvolumeSnapshotsScriptTest {
     write("used", " 95%\n");
     Ran ran = run("container", "mysql", "1h:3600:24");
     assertThat(ran.exit()).isEqualTo(1);
-    assertThat(ran.said()).contains("is too full: 95 %, the most is 95 %");
+    assertThat(ran.said()).contains("is too full: 95 %, the limit is 95 %");
     assertThat(ran()).isEmpty();
   }
 
@@ -246,7 +246,8 @@ class SubvolumeSnapshotsScriptTest {
   void leavesEverythingWhileCairnIsAtWork() throws Exception {
     Ran ran = run(List.of("flock", folder + "/cairn.lock"), "container", "mysql", "1h:3600:24");
     assertThat(ran)
-        .isEqualTo(new Ran(0, "Cairn is at work on this node: left for the next time\n"));
+        .isEqualTo(
+            new Ran(0, "a Cairn command is running on this node: postponed until the next run\n"));
     assertThat(ran()).isEmpty();
   }
 }

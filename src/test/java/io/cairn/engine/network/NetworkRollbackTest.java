@@ -136,7 +136,7 @@ class NetworkRollbackTest {
             systemctl --no-block restart -- cairn-network-undo.timer
             """);
     assertThat(new String(Files.readAllBytes(root.resolve("said")), StandardCharsets.UTF_8))
-        .contains(OWN + " could not be put back: this is tried again in 90 seconds");
+        .contains(OWN + " could not be restored: retrying in 90 seconds");
     Files.delete(at("/etc/network/interfaces.d"));
     Files.createDirectory(at("/etc/network/interfaces.d"));
     assertThat(run("boot 2")).isZero();

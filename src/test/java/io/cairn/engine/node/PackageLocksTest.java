@@ -49,7 +49,7 @@ class PackageLocksTest {
 
   @Test
   void waitsUntilTheListsAreFree() throws IOException {
-    String waiting = "# waiting until another program has done its work with packages\n";
+    String waiting = "# waiting for another process to release the apt or dpkg lock\n";
     assertThat(run(LISTS, 2)).isEqualTo(waiting + "installed\nslept 6\n");
     assertThat(run(DPKG, 2)).isEqualTo(waiting + "installed\nslept 6\n");
   }

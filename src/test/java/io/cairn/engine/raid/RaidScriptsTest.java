@@ -321,7 +321,7 @@ class RaidScriptsTest {
         .isEqualTo(
             new Ran(
                 0,
-                "/dev/md127 waits for a member: it is started without\nmdadm --run /dev/md127\n"));
+                "/dev/md127 is missing a member: starting it degraded\nmdadm --run /dev/md127\n"));
   }
 
   @Test

@@ -7,7 +7,7 @@ least= same=0
 while
   said=$(LVM_SUPPRESS_FD_WARNINGS=1 lvs --noheadings --units b --nosuffix --options @columns@ -- @volume@) || exit 1
   set -- $said
-  @hasAllColumns@ || { echo "the cache does not say what it holds: $said" >&2; exit 1; }
+  @hasAllColumns@ || { echo "the cache does not report its dirty blocks: $said" >&2; exit 1; }
   left=@dirtyBlocks@
   [ "$left" -gt 0 ]
 do

@@ -1,11 +1,11 @@
 ## The hourly check of thin pool usage. It is installed on the nodes.
 ## Its conditions and messages match PoolRules. Any pool can run out of metadata space.
 # sh pools.sh TAG
-# Run hourly by cairn-pools.timer: a line for each thin pool that has TAG and is active, with the time, the group,
-# the pool, its size in bytes, how much of that is used in percent, and the same of its metadata. What is older
-# than two days, or later than now, goes.
-# A pool that its volumes can fill, that is nearly full and cannot grow any more is an alarm: a line in the journal of
-# priority crit (sd-daemon(3)), and the unit fails, until the pool has room again.
+# Run hourly by cairn-pools.timer: logs a line for each active thin pool that has TAG, with the time, the volume group,
+# the pool, its size in bytes, its usage in percent, and the same two for its metadata. Lines older
+# than two days, or dated in the future, are dropped.
+# An overprovisioned pool that is nearly full and cannot be extended raises an alarm: a journal entry of
+# priority crit (sd-daemon(3)), and the unit fails until the pool has free space again.
 set -eu
 export LC_ALL=C LVM_SUPPRESS_FD_WARNINGS=1
 log=@log@
@@ -33,20 +33,20 @@ places=$(pvs --segments --noheadings --separator '|' --units b --nosuffix --opti
     at = setting("thin_pool_autoextend_threshold")
     by = setting("thin_pool_autoextend_percent")
     if (percent < @warningPercent@) return
-    if (at == 0 || at >= 100) why = "it is not to grow by itself"
-    else if (watched[pool] != "monitored") why = "nothing watches it"
+    if (at == 0 || at >= 100) why = "autoextend is off"
+    else if (watched[pool] != "monitored") why = "it is not monitored by dmeventd"
     else {
       more = percent * 100 / at - 100
       more = size / 100 * (more > by ? more : by)
       if (more <= free[pool]) return
-      why = sprintf("it needs %d MiB for that, and %s %d", more / 1048576, pool in kept ? "where it lies there are" : "its group has", free[pool] / 1048576)
+      why = sprintf("it needs %d MiB, and %s %d MiB free", more / 1048576, pool in kept ? "its devices have" : "its volume group has", free[pool] / 1048576)
     }
-    printf "<2>Thin pool %s: %s %d %% full, and it cannot grow: %s. ", pool, what, percent, why
-    print "When it is full, writes to all its volumes fail. Delete what is not needed in it, as old snapshots, or give it room: \047cairn plan\047 says how."
+    printf "<2>Thin pool %s: %s %d %% full, and it cannot autoextend: %s. ", pool, what, percent, why
+    print "When it is full, writes to all its volumes fail. Delete unneeded data, such as old snapshots, or add space: see \047cairn plan\047."
     alarm = 1
   }
   { for (i = 1; i <= NF; i++) gsub(/^ +| +$/, "", $i) }
-  # data with the policy cling grow only on the devices that they are on
+  # data with the cling policy can only be extended on the devices that already hold it
   $1 == "=place" {
     if ($3 ~ /_tdata.$/ && $4 ~ /^..[lL]/ && !(($2, $3, $5) in counted)) {
       counted[$2, $3, $5]

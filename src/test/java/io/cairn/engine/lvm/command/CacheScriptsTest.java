@@ -108,7 +108,7 @@ class CacheScriptsTest {
     assertThat(run(COMMANDS.detach(Cache.Kind.DM_CACHE))).isOne();
     assertThat(ran()).isEmpty();
     assertThat(Files.readString(folder.resolve("said")))
-        .startsWith("the cache does not say what it holds");
+        .startsWith("the cache does not report its dirty blocks");
   }
 
   @Test

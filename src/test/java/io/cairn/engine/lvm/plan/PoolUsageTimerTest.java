@@ -132,10 +132,10 @@ class PoolUsageTimerTest {
         .isEqualTo(
             new Ran(
                 1,
-                "<2>Thin pool VG/pool: data 85 % full, and it cannot grow: it needs 1755 MiB for that,"
-                    + " and its group has 1024. When it is full, writes to all its volumes fail. Delete"
-                    + " what is not needed in it, as old snapshots, or give it room: 'cairn plan' says"
-                    + " how.\n"));
+                "<2>Thin pool VG/pool: data 85 % full, and it cannot autoextend: it needs 1755"
+                    + " MiB, and its volume group has 1024 MiB free. When it is full, writes to all"
+                    + " its volumes fail. Delete unneeded data, such as old snapshots, or add"
+                    + " space: see 'cairn plan'.\n"));
     assertThat(Files.readString(folder.resolve("pools.fill"))).contains(" VG pool ");
     assertThat(filled("85.00", "14.20", "10737418240", "4294967296")).isEqualTo(new Ran(0, ""));
   }
@@ -152,7 +152,7 @@ class PoolUsageTimerTest {
           VG|||/dev/disk/by-id/virtio-ssd|4294967296
         """);
     assertThat(filled("85.00", "14.20", "10737418240", "5368709120").said())
-        .contains("it needs 1755 MiB for that, and where it lies there are 1024.");
+        .contains("it needs 1755 MiB, and its devices have 1024 MiB free.");
     Files.writeString(
         folder.resolve("places"),
         "  VG|[pool_tdata]|Twl-ao----|/dev/disk/by-id/virtio-hdd|4294967296\n");
