@@ -8,7 +8,7 @@ END
 node run www /srv/www
 
 echo 'mkdir -p /srv/www/.cairn/before-restore-1' > before-backup
-refused 'was restored meanwhile' node run www /srv/www
+refused 'was restored during the backup' node run www /srv/www
 
 # as the client of GlusterFS 10.3 has it
 state=/srv/www/.meta/graphs/active/www-dht/private

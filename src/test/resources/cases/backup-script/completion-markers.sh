@@ -13,7 +13,7 @@ marker=$(ls "/mnt/backup/snapshots/$(ids _complete:50)"*)
 cp "$marker" marker
 echo "echo damaged > $marker; set -- --no-cache \"\$@\"" > before-snapshots
 echo "cp $work/marker $marker" | tee before-backup > before-forget
-has "$(node run data /srv/data)" 'old ones are kept'
+has "$(node run data /srv/data)" 'pruning is postponed'
 rm before-*
 cp marker "$marker"
 same "$(ids data | wc -l)" 4

@@ -2,5 +2,5 @@
 file_system ext4 data
 node run data /srv/data
 rm -r /mnt/backup/*
-refused 'the backups are gone' node due data /srv/data
+refused 'has disappeared' node due data /srv/data
 absent /mnt/backup/config

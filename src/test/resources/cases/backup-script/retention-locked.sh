@@ -7,7 +7,7 @@ restic backup --host c --tag other --stdin < input &
 other=$!
 exec 4> input
 until [ -n "$(ls /mnt/backup/locks)" ]; do sleep 0.1; done
-refused 'old ones are kept' node due data /srv/data
+refused 'pruning is postponed' node due data /srv/data
 has "$(cat $home/data.unpruned)" locked
 absent $home/data.error
 same "$(ids data | wc -l)" 3

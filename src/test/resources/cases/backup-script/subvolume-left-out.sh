@@ -5,5 +5,5 @@ program btrfs <<END
 case "\$*" in *snapshot*/[0-9]) exit 1 ;; esac
 exec $(command -v btrfs) "\$@"
 END
-refused 'it lacks the subvolume db' node run data /srv/data
+refused 'missing subvolume db' node run data /srv/data
 refused 'no complete backup' node verify data /srv/data

@@ -5,7 +5,7 @@ wanted=$(sha256sum < "$device")
 node run raw "$device"
 node find raw latest "$device"
 echo 'real-restic "$@" | head -c 3M; exit 1' > before-dump
-refused 'could not be read to its end' node write raw latest "$device"
+refused 'could not be read completely' node write raw latest "$device"
 refused 'was interrupted' node run raw "$device"
 # after a failover: the other node has the device, and none of this node's state
 mkdir first-node

@@ -5,6 +5,6 @@ program head <<END
 case "\$*" in *"$device") /usr/bin/head -c 2M "$device"; exit 1 ;; esac
 exec /usr/bin/head "\$@"
 END
-refused 'could not be read to its end' node run raw "$device"
+refused 'could not be read completely' node run raw "$device"
 refused 'no complete backup' node find raw latest "$device"
 refused 'is incomplete' node write raw "$(ids raw)" "$device"

@@ -102,10 +102,12 @@ public record ManualTakeover(Context context, NodeName survivor) {
     String ban =
         "crm_attribute --node %s --name %s --lifetime forever"
             .formatted(survivor, Cib.behind(resource));
+    // without --default, a missing attribute and an unreachable CIB both exit with 105
     String refusal =
         """
-        if %s --query > /dev/null 2>&1; then
-          echo 'the replica here is stale; to give up the later writes, add: --accept-data-loss %s' >&2
+        banned=$(%s --query --quiet --default no)
+        if [ "$banned" != no ]; then
+          echo 'the replica here is stale; to discard the later writes, add: --accept-data-loss %s' >&2
           exit 1
         fi"""
             .formatted(ban, resource.name());
