@@ -4,26 +4,14 @@ import io.cairn.app.file.ClusterSource;
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
-import io.cairn.cluster.ClusterFile;
-import io.cairn.cluster.ParseResult;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Observed;
-import io.cairn.graph.NodeName;
-import io.cairn.graph.net.IpAddress;
-import io.cairn.graph.net.SshTarget;
 import io.cairn.plan.Planner;
 import io.cairn.proposal.Inventory;
 import io.cairn.proposal.Proposal;
 import io.cairn.proposal.ReplicationNetwork;
 import io.cairn.proposal.Server;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * {@code cairn init}: surveys plain servers, and writes a first cluster file for them.
@@ -81,81 +69,13 @@ public record InitCluster(Invocation invocation, List<String> hosts, Optional<St
   }
 
   private List<Server> survey() {
-    List<SshTarget> targets = hosts.stream().map(InitCluster::target).toList();
-    if (targets.isEmpty() || targets.size() > Proposal.MOST_SERVERS) {
+    if (hosts.isEmpty() || hosts.size() > Proposal.MOST_SERVERS) {
       throw new UserException(
           "init takes one to three servers, as in: cairn init root@10.1.0.5 root@10.1.0.6");
     }
-    if (invocation.isLab() && name.isEmpty()) {
-      throw new UserException(
-          "which lab? Add --name LAB: the name of the cluster that it was made for.");
-    }
-    ClusterFile bare = bare(targets);
-    try (Session session = invocation.reading(bare)) {
-      Observed observed = session.survey().observed();
-      List<Server> servers = new ArrayList<>();
-      List<NodeName> names = List.copyOf(bare.cluster().nodes().keySet());
-      for (int i = 0; i < targets.size(); i++) {
-        String host = hosts.get(i);
-        NodeFacts facts =
-            observed
-                .facts(names.get(i))
-                .orElseThrow(
-                    () ->
-                        new UserException(
-                            host + ": " + String.join("; ", observed.unreachable().values())));
-        servers.add(server(targets.get(i), facts));
-      }
-      requireNames(servers);
-      return servers;
-    }
-  }
-
-  private static SshTarget target(String host) {
-    return SshTarget.parse(host)
-        .orElseThrow(
-            () -> new UserException("'" + host + "' is no server. Expected: " + SshTarget.RULE));
-  }
-
-  /** A file with only the typed servers, whose host names are not known yet. */
-  private ClusterFile bare(List<SshTarget> targets) {
-    String nodes =
-        IntStream.range(0, targets.size())
-            .mapToObj(
-                i ->
-                    "  %s: { ssh: \"%s\" }\n"
-                        .formatted(
-                            invocation.isLab() ? hosts.get(i) : "server" + (i + 1), targets.get(i)))
-            .collect(Collectors.joining());
-    String text = "cluster: \"%s\"\nnodes:\n%s".formatted(name.orElse("new"), nodes);
-    return switch (ClusterFile.parse("the command line", text)) {
-      case ParseResult.Parsed(var file) -> file;
-      case ParseResult.Rejected(var problems) ->
-          throw new UserException(problems.getFirst().render().strip());
-    };
-  }
-
-  /** A lab VM is reached through the lab; the file gets the address that a server would have. */
-  private Server server(SshTarget target, NodeFacts facts) {
-    Server server = Server.of(target, facts);
-    return invocation.isLab()
-        ? server.at(
-            new SshTarget(
-                Optional.of("root"),
-                server.mainAddress().map(IpAddress::toString).orElse(target.host()),
-                Optional.empty()))
-        : server;
-  }
-
-  private static void requireNames(List<Server> servers) {
-    Set<NodeName> names = new HashSet<>();
-    for (Server server : servers) {
-      if (!names.add(server.name())) {
-        throw new UserException(
-            "two of the servers call themselves "
-                + server.name()
-                + ". Either they are one, or one needs another name: hostnamectl hostname NAME");
-      }
-    }
+    return new NamedServers(invocation, hosts, name)
+        .survey(Session::survey).stream()
+            .map(server -> Server.of(server.ssh(), server.facts()))
+            .toList();
   }
 }

@@ -2,6 +2,7 @@ package io.cairn.cli;
 
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.AppContext;
+import io.cairn.cli.command.AdoptCommand;
 import io.cairn.cli.command.ApplyCommand;
 import io.cairn.cli.command.BackupCommand;
 import io.cairn.cli.command.BmcPasswordCommand;
@@ -76,6 +77,7 @@ public final class Cairn implements Callable<Integer>, RootCommand {
   private static final List<Class<?>> COMMANDS =
       List.of(
           InitCommand.class,
+          AdoptCommand.class,
           ImportCommand.class,
           CheckCommand.class,
           PlanCommand.class,

@@ -20,7 +20,7 @@ final class LayerLines {
   void add(String name, String why, String... keys) {
     List<String> all = Arrays.stream(keys).filter(key -> !key.isEmpty()).toList();
     if (said.add(why)) {
-      text.append("  # ").append(why).append('\n');
+      text.append("  # ").append(YamlScalars.comment(why)).append('\n');
     }
     text.append("  ").append(name).append(":");
     String line = " { " + String.join(", ", all) + " }\n";

@@ -1,45 +1,45 @@
 package io.cairn.proposal;
 
 import io.cairn.graph.net.Subnet;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 
-/** The networks of a cluster file as they are written, each subnet once. */
+/** The networks of a cluster file as they are written; none overlaps another. */
 final class NetworkLines {
-  private record Network(Subnet subnet, String device) {}
+  record Named(String name, Subnet subnet) {}
 
-  private final Map<String, Network> networks = new LinkedHashMap<>();
+  private final List<Named> networks = new ArrayList<>();
+  private final StringBuilder text = new StringBuilder();
 
   /**
-   * The name of the network with that subnet, which is added if it is new.
+   * The network that overlaps that subnet, which is added if there is none.
    *
    * @param wish the preferred name of a new network; numbered if it is taken
+   * @param device the value of {@code interface}, in YAML
+   * @param comment may be empty
    */
-  String named(String wish, Subnet subnet, String device) {
-    for (var each : networks.entrySet()) {
-      if (each.getValue().subnet().equals(subnet.whole())) {
-        return each.getKey();
+  Named add(String wish, Subnet subnet, String device, String comment) {
+    Subnet whole = subnet.whole();
+    for (Named known : networks) {
+      if (known.subnet().contains(subnet.address()) || whole.contains(known.subnet().address())) {
+        return known;
       }
     }
-    String name = wish;
-    for (int i = 2; networks.containsKey(name); i++) {
-      name = wish + i;
-    }
-    networks.put(name, new Network(subnet.whole(), device));
-    return name;
+    long same = networks.stream().filter(known -> known.name().startsWith(wish)).count();
+    Named added = new Named(same == 0 ? wish : wish + (same + 1), whole);
+    networks.add(added);
+    text.append(
+        "  %s: { subnet: %s, interface: %s }%s\n"
+            .formatted(
+                added.name(),
+                YamlScalars.text(whole.toString()),
+                device,
+                comment.isEmpty() ? "" : " # " + comment));
+    return added;
   }
 
   @Override
   public String toString() {
-    StringBuilder text = new StringBuilder();
-    networks.forEach(
-        (name, network) ->
-            text.append(
-                "  %s: { subnet: %s, interface: %s }\n"
-                    .formatted(
-                        name,
-                        YamlScalars.text(network.subnet().toString()),
-                        YamlScalars.text(network.device()))));
     return text.toString();
   }
 }

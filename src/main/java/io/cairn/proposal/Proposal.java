@@ -141,13 +141,13 @@ public final class Proposal {
   }
 
   /** All the space of each server as one device. */
-  private BackingDevices single() {
-    BackingDevices data = array("disks", BackingDevices.of(disks.data()), disks.width());
+  private PerNodeValue single() {
+    PerNodeValue data = array("disks", PerNodeValue.of(disks.data()), disks.width());
     return disks.isCached() ? volume("volume", servers, group(data), 1) : data;
   }
 
   private void pairs() {
-    BackingDevices data = array("disks", BackingDevices.of(disks.data()), disks.width());
+    PerNodeValue data = array("disks", PerNodeValue.of(disks.data()), disks.width());
     Group group = group(data);
     for (int i = 0; i < servers.size(); i++) {
       List<Server> pair = List.of(servers.get(i), servers.get((i + 1) % servers.size()));
@@ -158,14 +158,14 @@ public final class Proposal {
   }
 
   /** A volume group with its physical volumes for data and, if any, for a cache. */
-  private record Group(BackingDevices data, Optional<BackingDevices> cache) {}
+  private record Group(PerNodeValue data, Optional<PerNodeValue> cache) {}
 
-  private Group group(BackingDevices data) {
+  private Group group(PerNodeValue data) {
     if (!disks.isCached()) {
       layers.add("store", "volume group of each server", "type: vg", "over: " + data);
       return new Group(data, Optional.empty());
     }
-    BackingDevices cache = array("ssd", BackingDevices.of(disks.cache()), disks.cacheWidth());
+    PerNodeValue cache = array("ssd", PerNodeValue.of(disks.cache()), disks.cacheWidth());
     layers.add(
         "store",
         "hard disks and SSDs in one volume group, so that the SSDs can act as cache",
@@ -174,7 +174,7 @@ public final class Proposal {
     return new Group(data, Optional.of(cache));
   }
 
-  private BackingDevices array(String name, BackingDevices members, int count) {
+  private PerNodeValue array(String name, PerNodeValue members, int count) {
     if (count == 1) {
       return members;
     }
@@ -192,8 +192,8 @@ public final class Proposal {
     return members.layer(name);
   }
 
-  private BackingDevices volume(String name, List<Server> on, Group group, int parts) {
-    BackingDevices data = group.data().on(on);
+  private PerNodeValue volume(String name, List<Server> on, Group group, int parts) {
+    PerNodeValue data = group.data().on(on);
     layers.add(
         name,
         group.cache().isPresent()
@@ -217,7 +217,7 @@ public final class Proposal {
     return mebibytes < 10_240 ? mebibytes + "M" : mebibytes / 1024 + "G";
   }
 
-  private void replicas(String name, BackingDevices over, List<Server> pair) {
+  private void replicas(String name, PerNodeValue over, List<Server> pair) {
     layers.add(
         name,
         "a replica on each server; %s is primary until a move or failover"

@@ -27,11 +27,6 @@ public record Server(NodeName name, SshTarget ssh, List<ServerDisk> disks, List<
         new NodeName(facts.system().hostName()), ssh, ServerDisk.of(facts), NicAddress.of(facts));
   }
 
-  /** This server with another SSH target. */
-  public Server at(SshTarget other) {
-    return new Server(name, other, disks, nics);
-  }
-
   /** Its main address: the one on the route to its gateway, otherwise its first. */
   public Optional<IpAddress> mainAddress() {
     return nics.stream()

@@ -49,7 +49,7 @@ public record ServerDisk(
   }
 
   /** The most readable persistent name: model and serial number rather than a bare number. */
-  private static Optional<String> lastingName(Device device, BlockDevices blocks) {
+  static Optional<String> lastingName(Device device, BlockDevices blocks) {
     return blocks.paths(device).stream()
         .filter(
             path -> path.startsWith("/dev/disk/by-id/") || path.startsWith("/dev/disk/by-path/"))

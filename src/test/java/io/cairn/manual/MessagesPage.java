@@ -47,6 +47,7 @@ final class MessagesPage {
   private static final Map<String, String> GROUPS =
       Map.ofEntries(
           Map.entry("ADDRESS", "floating IPs"),
+          Map.entry("ADOPT", "health check of a cluster that Cairn did not build"),
           Map.entry("DISK", "disks and partitions"),
           Map.entry("DRBD", "replication"),
           Map.entry("FS", "file systems"),

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
-import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.ProblemCode;
-import io.cairn.proposal.HeartbeatProposal.Result;
+import io.cairn.proposal.audit.Audit;
+import io.cairn.proposal.foreign.DrbdConf;
+import io.cairn.proposal.foreign.HeartbeatFiles;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -41,17 +44,16 @@ class HeartbeatProposalTest {
       }
       """;
 
-  private static String written(Result result) {
-    return switch (result) {
-      case Result.Written(var text, _) -> text;
-      case Result.Refused(var why) -> String.join("\n", why);
-    };
+  private static HeartbeatProposal of(String haCf, String haresources, String drbd) {
+    return new HeartbeatProposal(
+        HeartbeatFiles.parse(haCf, haresources, Set.of()), DrbdConf.parse(drbd));
   }
 
   @Test
   void doesWhatHeartbeatDid() {
-    Result result = HeartbeatProposal.of(HA_CF, HARESOURCES, DRBD);
-    assertThat(written(result))
+    ProposedFile file = of(HA_CF, HARESOURCES, DRBD).file();
+
+    assertThat(file.text())
         .contains(
             """
             nodes:
@@ -64,64 +66,78 @@ class HeartbeatProposalTest {
               ip: { type: vip, over: www, network: lan, address: 10.1.0.30/24 }
               apache2: { type: service, over: [www, ip], unit: apache2.service }
             """);
-    assertThat(((Result.Written) result).left())
+    assertThat(file.left())
         .containsExactly(
+            "DRBD resource r1: on-io-error detach",
             "haresources: MailTo::root@example.com",
-            "ha.cf: auto_failback on (no automatic failback: use cairn move)");
+            "ha.cf: deadtime 90 (with automatic failover: node-timeout)",
+            "ha.cf: auto_failback on (with automatic failover: failback)");
   }
 
   @Test
   void readsFilesAsOtherSystemsSaveThem() {
-    Result result =
-        HeartbeatProposal.of(
+    HeartbeatProposal saved =
+        of(
             "\ufeff" + HA_CF.replace("\n", "\r\n"),
             HARESOURCES.replace("\n", "\r\n").replace(" ", "\t"),
-            DRBD.replace("\n", "\r\n"));
-    assertThat(written(result)).isEqualTo(written(HeartbeatProposal.of(HA_CF, HARESOURCES, DRBD)));
+            "\ufeff" + DRBD.replace("\n", "\r\n"));
+
+    assertThat(saved.file()).isEqualTo(of(HA_CF, HARESOURCES, DRBD).file());
   }
 
   @Test
   void namesWhatContradictsItself() {
-    Result result =
-        HeartbeatProposal.of(
+    HeartbeatProposal proposal =
+        of(
             HA_CF + "node milo3\n",
             HARESOURCES + "other drbddisk::r1 drbddisk::r2 MailTo::root@example.com\n",
             DRBD);
-    assertThat(result)
-        .isEqualTo(
-            new Result.Refused(
-                List.of(
-                    "ha.cf names 3 nodes, but haresources supports only two.",
-                    "haresources names other, which is not in ha.cf.",
-                    "haresources has drbddisk::r1 twice: it would run on two nodes.",
-                    "drbd.conf does not define a replica of r1 on each node of ha.cf.",
-                    "haresources uses the DRBD resource 'r2', but no drbd.conf defines it.")));
+
+    assertThat(proposal.contradictions())
+        .containsExactlyInAnyOrder(
+            "ha.cf names 3 nodes, but haresources supports only two.",
+            "haresources names other, which is not in ha.cf.",
+            "haresources: drbddisk::r1 is listed twice: it would run on two nodes.",
+            "drbd.conf does not define a replica of r1 on each node of ha.cf.",
+            "haresources uses the DRBD resource 'r2', but no drbd.conf defines it.");
   }
 
-  /**
-   * Pieces of such files in any order: a valid cluster file, or a reason. That an address is in two
-   * places, the cluster file's own check says.
-   */
+  /** Words of such files inserted anywhere: nothing throws, and users' text never becomes YAML. */
   @Test
-  void whateverStandsThereTheFileIsValidOrRefused() {
+  void damagedFilesAreRefusedOrBecomeWellFormedYaml() {
     String[] words =
-        (HA_CF + HARESOURCES + DRBD + " \" \\ :: / { } ; # \u0007 'x y' ::::").split("(?<=\\s)");
-    for (int seed = 0; seed < 500; seed++) {
+        (HA_CF
+                + HARESOURCES
+                + DRBD
+                + " \" \\ :: / { } ; # \u0007 \u2028 'x y' :::: LVM::vg Filesystem::/dev/vg/lv::/a,b IPaddr::::1 10.1.0.1/99 "
+                + " stacked-on-top-of volume minor rate 99999999999999999999G \"a\nb\" [ * & : ")
+            .split("(?<=\\s)");
+    for (int seed = 0; seed < 2000; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
-      StringBuilder more = new StringBuilder();
-      for (int i = random.nextInt(12); i > 0; i--) {
-        more.append(words[random.nextInt(words.length)]);
-      }
-      Result result =
-          HeartbeatProposal.of(HA_CF, HARESOURCES.stripTrailing() + " " + more + "\n", DRBD + more);
-      if (result instanceof Result.Written(var text, _)
-          && ClusterFile.parse("cluster.yaml", text)
+      HeartbeatProposal proposal =
+          of(
+              damaged(HA_CF, words, random),
+              damaged(HARESOURCES, words, random),
+              damaged(DRBD, words, random));
+      assertThat(Audit.of(proposal.files(), "", proposal.drbd())).as("seed %d", seed).isNotEmpty();
+      if (proposal.contradictions().isEmpty()
+          && ClusterFile.parse("cluster.yaml", proposal.file().text())
               instanceof ParseResult.Rejected(var problems)) {
         assertThat(problems)
-            .as("seed %d\n%s", seed, text)
-            .filteredOn(problem -> problem.severity() == Finding.Severity.ERROR)
-            .allMatch(problem -> problem.code() == ProblemCode.ADDRESS_TWICE);
+            .as("seed %d\n%s", seed, proposal.file().text())
+            .noneMatch(
+                problem ->
+                    problem.code().level() == ProblemCode.Level.YAML
+                        || problem.code() == ProblemCode.UNKNOWN_KEY);
       }
     }
+  }
+
+  private static String damaged(String text, String[] words, SplittableRandom random) {
+    List<String> parts = new ArrayList<>(List.of(text.split("(?<=\\s)")));
+    for (int i = random.nextInt(4); i > 0; i--) {
+      parts.add(random.nextInt(parts.size() + 1), words[random.nextInt(words.length)]);
+    }
+    return String.join("", parts);
   }
 }

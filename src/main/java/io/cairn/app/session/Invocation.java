@@ -7,6 +7,7 @@ import io.cairn.app.port.ProgressListener;
 import io.cairn.app.port.Reporter;
 import io.cairn.app.port.UserException;
 import io.cairn.cluster.ClusterFile;
+import io.cairn.engine.Engines;
 import io.cairn.graph.Cluster;
 import io.cairn.host.NodeLock;
 import io.cairn.provider.lab.Lab;
@@ -26,6 +27,16 @@ public record Invocation(
     ClusterSource source,
     AppContext.Place place,
     boolean yes) {
+
+  /** The same call with other engines, and so with other probes. */
+  public Invocation with(Engines engines) {
+    return new Invocation(
+        new AppContext(engines, context.transport(), context.keyring()),
+        frontend,
+        source,
+        place,
+        yes);
+  }
 
   public boolean isLab() {
     return place == AppContext.Place.LAB;

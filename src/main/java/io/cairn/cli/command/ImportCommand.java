@@ -1,10 +1,10 @@
 package io.cairn.cli.command;
 
+import io.cairn.app.Conversion;
 import io.cairn.app.ImportHeartbeat;
 import io.cairn.cli.option.FileOption;
 import io.cairn.cli.terminal.ExitCode;
 import java.nio.file.Path;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -20,7 +20,7 @@ public final class ImportCommand {
       description = {
         "Writes a cluster file from a Heartbeat configuration.",
         "Reads ha.cf and haresources in the directory, and drbd.conf and drbd.d there or in its parent. Lists the"
-            + " settings that were not carried over."
+            + " settings that were not carried over, and the risks in the configuration. Exits with 2 if the file needs a decision."
       },
       footer = {
         "  cairn import heartbeat /etc/ha.d                 on one of the servers: writes cluster.yaml",
@@ -30,12 +30,8 @@ public final class ImportCommand {
       @Mixin FileOption options,
       @Parameters(index = "0", paramLabel = "DIRECTORY", description = "the directory of ha.cf")
           Path directory) {
-    List<String> left = ImportHeartbeat.run(directory, options.source());
-    System.out.println("Wrote " + options.file + ". Read it, then: cairn plan" + options.again());
-    if (!left.isEmpty()) {
-      System.out.println("\nNot carried over:");
-      left.forEach(line -> System.out.println("  " + line));
-    }
-    return ExitCode.OK;
+    Conversion conversion = ImportHeartbeat.run(directory, options.source());
+    System.out.print(new ConversionReport(conversion, options).text());
+    return conversion.needsDecisions() ? ExitCode.CHANGES : ExitCode.OK;
   }
 }

@@ -71,7 +71,7 @@ final class DrbdProbes {
       return List.of();
     }
     List<Probe> probes = new ArrayList<>();
-    probes.add(new Probe(DrbdFacts.PROC_PROBE, "[ -e /proc/drbd ] || exit 3; cat /proc/drbd"));
+    probes.add(DrbdFacts.PROC);
     List<String> units = new ArrayList<>(NETWORK);
     units.add("drbd.service");
     probes.add(new Probe(DrbdFacts.NODE_PROBE, NODE_SCRIPT, units));

@@ -88,6 +88,11 @@ public final class LvmEngine implements Activatable, BlockProvider, BlockConsume
     };
   }
 
+  /** The probes for {@link LvmFacts} on a server without declared volume groups. */
+  public static List<Probe> reports() {
+    return LvmProbes.reports();
+  }
+
   @Override
   public List<Probe> probes(Cluster cluster, NodeName node) {
     return LvmProbes.of(cluster, node);

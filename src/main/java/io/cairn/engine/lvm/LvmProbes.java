@@ -49,23 +49,23 @@ final class LvmProbes {
 
   private LvmProbes() {}
 
+  /** The probes that do not depend on the cluster file. */
+  static List<Probe> reports() {
+    return List.of(
+        new Probe(LvmFacts.PVS_PROBE, REPORT.formatted("pvs", PV_COLUMNS)).scanningDevices(),
+        new Probe(LvmFacts.VGS_PROBE, REPORT.formatted("vgs", VG_COLUMNS)).scanningDevices(),
+        new Probe(LvmFacts.LVS_PROBE, REPORT.formatted("lvs", LV_COLUMNS)).scanningDevices(),
+        new Probe(LvmFacts.SETTINGS_PROBE, SETTINGS_SCRIPT));
+  }
+
   static List<Probe> of(Cluster cluster, NodeName node) {
     List<Layer.VolumeGroup> groups = VgLayers.on(cluster, node);
     if (groups.isEmpty()) {
       return List.of();
     }
-    List<Probe> probes =
-        new ArrayList<>(
-            List.of(
-                new Probe(LvmFacts.PVS_PROBE, REPORT.formatted("pvs", PV_COLUMNS))
-                    .scanningDevices(),
-                new Probe(LvmFacts.VGS_PROBE, REPORT.formatted("vgs", VG_COLUMNS))
-                    .scanningDevices(),
-                new Probe(LvmFacts.LVS_PROBE, REPORT.formatted("lvs", LV_COLUMNS))
-                    .scanningDevices(),
-                new Probe(LvmFacts.SETTINGS_PROBE, SETTINGS_SCRIPT),
-                node(units(groups, cluster), segments(groups, cluster)),
-                Probe.file(LvmPaths.LOCAL)));
+    List<Probe> probes = new ArrayList<>(reports());
+    probes.add(node(units(groups, cluster), segments(groups, cluster)));
+    probes.add(Probe.file(LvmPaths.LOCAL));
     GuestDisks.files(node, cluster).forEach(file -> probes.add(file.probe()));
     for (Layer.VolumeGroup group : groups) {
       probes.add(LvmPaths.started(group.name()).probe());

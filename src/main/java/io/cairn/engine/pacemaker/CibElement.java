@@ -20,13 +20,14 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /** An element of Pacemaker's configuration; Cairn's own are recognizable by their IDs. */
-record CibElement(String tag, SequencedMap<String, String> attributes, List<CibElement> inner) {
+public record CibElement(
+    String tag, SequencedMap<String, String> attributes, List<CibElement> inner) {
   static final String OURS = "cairn-";
 
   /** The prefix of IDs that are not derived from a layer's name, and must not collide with one. */
   static final String OURS_FIXED = "cairn_";
 
-  CibElement {
+  public CibElement {
     attributes = new LinkedHashMap<>(attributes);
     inner = List.copyOf(inner);
   }
@@ -48,6 +49,11 @@ record CibElement(String tag, SequencedMap<String, String> attributes, List<CibE
 
   CibElement with(CibElement... more) {
     return with(List.of(more));
+  }
+
+  /** The attribute's value; an empty string if it is not set. */
+  public String attribute(String name) {
+    return attributes.getOrDefault(name, "");
   }
 
   String text() {
@@ -90,7 +96,7 @@ record CibElement(String tag, SequencedMap<String, String> attributes, List<CibE
   }
 
   /** All elements with that tag in this tree, at any depth. */
-  List<CibElement> all(String wanted) {
+  public List<CibElement> all(String wanted) {
     List<CibElement> all = new ArrayList<>();
     if (tag.equals(wanted)) {
       all.add(this);
@@ -100,7 +106,7 @@ record CibElement(String tag, SequencedMap<String, String> attributes, List<CibE
   }
 
   /** Parses a program's output; empty if that is not XML. */
-  static Optional<CibElement> parse(String text) {
+  public static Optional<CibElement> parse(String text) {
     if (text.isBlank()) {
       return Optional.empty();
     }

@@ -287,7 +287,7 @@ final class ResourceSetup {
     NodeName node = on.node();
     DevicePath disk = disk(node);
     boolean isHidden = on.known().disk().metadata() instanceof Metadata.OutOfReach;
-    CreateIfMissing unless = new CreateIfMissing("it", view.guards().hasMetadata());
+    CreateIfMissing unless = new CreateIfMissing("the metadata", view.guards().hasMetadata());
     List<Guard> blank = blank(on, disk);
     Command create = DrbdCommands.createMetadata(view.name());
     Step.Builder step =

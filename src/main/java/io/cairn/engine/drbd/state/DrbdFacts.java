@@ -1,6 +1,7 @@
 package io.cairn.engine.drbd.state;
 
 import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.fact.Probe;
 import io.cairn.engine.fact.Seen;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.net.InterfaceName;
@@ -18,6 +19,8 @@ import java.util.stream.Stream;
 public record DrbdFacts(NodeFacts node) {
   public static final String PROC_PROBE = "drbd:proc";
 
+  public static final Probe PROC =
+      new Probe(PROC_PROBE, "[ -e /proc/drbd ] || exit 3; cat /proc/drbd");
   public static final String NODE_PROBE = "drbd:node";
 
   public static final String LOG_PROBE = "drbd:log";

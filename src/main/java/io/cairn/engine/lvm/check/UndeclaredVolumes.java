@@ -13,7 +13,6 @@ import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
-import io.cairn.graph.unit.Size;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -176,13 +175,8 @@ public record UndeclaredVolumes(NodeName node, Context context, LvmFacts facts) 
             volume.name(),
             type,
             type.equals("thin") ? volume.pool().orElseThrow() : layers.name(),
-            inTheFile(volume.size()),
+            volume.size().exactText(),
             nodes(volume, layers));
-  }
-
-  private static String inTheFile(Size size) {
-    long mebibytes = size.bytes() >> 20;
-    return mebibytes % 1024 == 0 ? mebibytes / 1024 + "G" : mebibytes + "M";
   }
 
   /**

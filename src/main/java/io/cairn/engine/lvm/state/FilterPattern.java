@@ -49,7 +49,7 @@ public record FilterPattern(String text, Verdict verdict, Pattern regex) {
         .orElseThrow(() -> new IllegalArgumentException("This is a bug in Cairn: " + text));
   }
 
-  boolean matches(String path) {
+  public boolean matches(String path) {
     return regex.matcher(path).find();
   }
 

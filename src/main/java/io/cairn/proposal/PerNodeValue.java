@@ -9,26 +9,26 @@ import java.util.SequencedMap;
 import java.util.stream.Collectors;
 
 /**
- * The {@code over} of a proposed layer, by server: a layer name, or disk paths.
+ * A value that may differ between servers, such as the {@code over} of a proposed layer.
  *
  * @param byServer in file order
  */
-record BackingDevices(SequencedMap<NodeName, List<String>> byServer) {
-  static BackingDevices of(Map<NodeName, List<ServerDisk>> disks) {
+record PerNodeValue(SequencedMap<NodeName, List<String>> byServer) {
+  static PerNodeValue of(Map<NodeName, List<ServerDisk>> disks) {
     SequencedMap<NodeName, List<String>> paths = new LinkedHashMap<>();
     disks.forEach((server, own) -> paths.put(server, own.stream().map(ServerDisk::path).toList()));
-    return new BackingDevices(paths);
+    return new PerNodeValue(paths);
   }
 
   /** The same layer on all those servers. */
-  BackingDevices layer(String name) {
+  PerNodeValue layer(String name) {
     SequencedMap<NodeName, List<String>> names = new LinkedHashMap<>();
     byServer.keySet().forEach(server -> names.put(server, List.of(name)));
-    return new BackingDevices(names);
+    return new PerNodeValue(names);
   }
 
   /** The devices of both, per server. */
-  BackingDevices and(BackingDevices other) {
+  PerNodeValue and(PerNodeValue other) {
     SequencedMap<NodeName, List<String>> all = new LinkedHashMap<>();
     byServer.forEach(
         (server, own) -> {
@@ -36,13 +36,13 @@ record BackingDevices(SequencedMap<NodeName, List<String>> byServer) {
           both.addAll(other.byServer.get(server));
           all.put(server, both);
         });
-    return new BackingDevices(all);
+    return new PerNodeValue(all);
   }
 
-  BackingDevices on(List<Server> servers) {
+  PerNodeValue on(List<Server> servers) {
     SequencedMap<NodeName, List<String>> some = new LinkedHashMap<>();
     servers.forEach(server -> some.put(server.name(), byServer.get(server.name())));
-    return new BackingDevices(some);
+    return new PerNodeValue(some);
   }
 
   /** The value in cluster file syntax: a single value if it is the same on all servers. */
@@ -55,7 +55,8 @@ record BackingDevices(SequencedMap<NodeName, List<String>> byServer) {
             .collect(Collectors.joining(", ", "{ ", " }"));
   }
 
-  private static String text(List<String> things) {
+  /** One value, or a list. */
+  static String text(List<String> things) {
     return things.size() == 1 ? things.getFirst() : "[" + String.join(", ", things) + "]";
   }
 }

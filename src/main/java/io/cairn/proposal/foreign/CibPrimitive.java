@@ -1,0 +1,77 @@
+package io.cairn.proposal.foreign;
+
+import io.cairn.engine.pacemaker.CibElement;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * A primitive resource of Pacemaker.
+ *
+ * @param standard ocf, systemd, lsb, service or stonith
+ * @param parameters its instance attributes
+ */
+public record CibPrimitive(
+    String id, String standard, String type, Map<String, String> parameters) {
+  /** The Debian service that each OCF agent starts. */
+  private static final Map<String, String> SERVICES =
+      Map.of("pgsql", "postgresql", "mysql", "mariadb", "apache", "apache2", "nginx", "nginx");
+
+  static CibPrimitive of(CibElement primitive) {
+    Map<String, String> parameters = new TreeMap<>();
+    primitive.inner().stream()
+        .filter(set -> set.tag().equals("instance_attributes"))
+        .flatMap(set -> set.all("nvpair").stream())
+        .forEach(pair -> parameters.put(pair.attribute("name"), pair.attribute("value")));
+    return new CibPrimitive(
+        primitive.attribute("id"),
+        primitive.attribute("class"),
+        primitive.attribute("type"),
+        parameters);
+  }
+
+  /** The value of the first of these parameters that is set; otherwise an empty string. */
+  public String parameter(String... names) {
+    return Stream.of(names).map(parameters::get).filter(Objects::nonNull).findFirst().orElse("");
+  }
+
+  public boolean isFenceDevice() {
+    return standard.equals("stonith");
+  }
+
+  /** The parameter names are those of the agents' meta-data (resource-agents, drbd-utils). */
+  public ManagedResource resource() {
+    String source = "Pacemaker: %s (%s:%s)".formatted(id, standard, type);
+    if (Set.of("systemd", "lsb", "service").contains(standard)) {
+      return new ManagedResource.Service(type.replaceFirst("\\.service$", ""), false, source);
+    }
+    return switch (standard.equals("ocf") ? type : "") {
+      case "drbd" -> new ManagedResource.Drbd(parameter("drbd_resource"), source);
+      case "LVM", "LVM-activate" ->
+          new ManagedResource.VolumeGroup(parameter("volgrpname", "vgname"), source);
+      case "Filesystem" ->
+          new ManagedResource.Mount(
+              parameter("device"),
+              parameter("directory"),
+              parameter("fstype"),
+              parameter("options"),
+              source);
+      case "IPaddr", "IPaddr2" ->
+          new ManagedResource.FloatingIp(
+              parameter("ip"),
+              Optional.of(parameter("cidr_netmask"))
+                  .filter(prefix -> prefix.matches("\\d{1,3}"))
+                  .map(Integer::valueOf),
+              Optional.ofNullable(parameters.get("nic")),
+              source);
+      case String agent ->
+          Optional.ofNullable(SERVICES.get(agent))
+              .<ManagedResource>map(
+                  name -> new ManagedResource.Service(name, !parameters.isEmpty(), source))
+              .orElseGet(() -> new ManagedResource.Other(source));
+    };
+  }
+}

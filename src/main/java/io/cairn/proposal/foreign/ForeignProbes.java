@@ -1,0 +1,100 @@
+package io.cairn.proposal.foreign;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.Engine;
+import io.cairn.engine.drbd.state.DrbdFacts;
+import io.cairn.engine.fact.Probe;
+import io.cairn.engine.lvm.LvmEngine;
+import io.cairn.engine.step.Step;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.NodeName;
+import io.cairn.shell.Script;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The probes of {@code cairn adopt}. They only read, and no password leaves the server. */
+public final class ForeignProbes implements Engine {
+  static final String DRBD = "adopt:drbd";
+  static final String DRBD_DRIFT = "adopt:drbd-drift";
+  static final String CIB = "adopt:cib";
+  static final String HEARTBEAT = "adopt:heartbeat";
+  static final String ARRAYS = "adopt:arrays";
+  static final String UNITS = "adopt:units";
+  static final String GUESTS = "adopt:guests";
+  static final String FSTAB = "adopt:fstab";
+  static final String COROSYNC = "/etc/corosync/corosync.conf";
+
+  /** The exit status of a probe whose program or file is not installed. */
+  static final int ABSENT = 3;
+
+  // drbdadm resolves the includes, and prints one statement per line
+  private static final String DUMP =
+      """
+      command -v drbdadm > /dev/null || exit 3
+      dump=$(drbdadm dump all 2>&1) || case $dump in
+        *'no resources defined'*) exit 3 ;;
+        *) printf '%s\\n' "$dump" | grep -v shared-secret >&2; exit 1 ;;
+      esac
+      printf '%s\\n' "$dump" | sed '/^ *shared-secret/d'""";
+
+  // The commands that would bring a running resource in line with its files; their arguments may
+  // contain the secret.
+  private static final String DRIFT =
+      """
+      [ -e /proc/drbd ] || exit 3
+      for name in $(drbdadm sh-resources 2> /dev/null); do
+        drbdadm --dry-run adjust "$name" 2> /dev/null | awk -v name="$name" '{ print name, $2 }'
+      done""";
+
+  // The file is read where Pacemaker does not run. An nvpair's attributes may come in any order.
+  private static final String CIB_QUERY =
+      """
+      file=/var/lib/pacemaker/cib/cib.xml
+      command -v cibadmin > /dev/null && [ -e $file ] || exit 3
+      cib=$(timeout 20 cibadmin --query --scope configuration 2> /dev/null) ||
+        cib=$(CIB_file=$file cibadmin --query --scope configuration) || exit 1
+      printf '%s\\n' "$cib" | sed -E '/ name="[^"]*(pass|secret|key|token|community)[^"]*"/Is/ value="[^"]*"/ value="***"/'""";
+
+  // the options of a network file system may contain a password
+  private static final String BLOCK_MOUNTS =
+      "[ -e /etc/fstab ] || exit 3; sed -En '\\#^[[:space:]]*(/dev/|UUID=|LABEL=)#p' /etc/fstab";
+
+  private static final String ARRAY_STATES =
+      """
+      for file in /sys/block/md*/md/degraded; do
+        [ ! -e "$file" ] || echo "/dev/$(echo "$file" | cut -d / -f 4) $(cat "$file")"
+      done""";
+
+  @Override
+  public String name() {
+    return "adopt";
+  }
+
+  @Override
+  public List<Probe> probes(Cluster cluster, NodeName node) {
+    List<Probe> probes = new ArrayList<>(LvmEngine.reports());
+    probes.addAll(
+        List.of(
+            DrbdFacts.PROC,
+            new Probe(DRBD, DUMP),
+            new Probe(DRBD_DRIFT, DRIFT),
+            new Probe(CIB, CIB_QUERY),
+            new Probe(HEARTBEAT, resource("heartbeat-probe.sh")),
+            new Probe(ARRAYS, ARRAY_STATES),
+            new Probe(
+                UNITS, "systemctl list-unit-files --type=service --state=enabled --no-legend"),
+            new Probe(GUESTS, resource("guests-probe.sh")),
+            new Probe(FSTAB, BLOCK_MOUNTS),
+            Probe.file(COROSYNC)));
+    return probes;
+  }
+
+  private static String resource(String name) {
+    return Script.resource(ForeignProbes.class, name).text().stripTrailing();
+  }
+
+  @Override
+  public List<Step> plan(Context context) {
+    return List.of();
+  }
+}

@@ -1,0 +1,19 @@
+## Probe: the LXC containers and libvirt domains, one line for each disk: KIND NAME auto|manual PATH
+for config in /var/lib/lxc/*/config; do
+  [ -e "$config" ] || continue
+  name=${config%/config}
+  start=manual
+  ! grep -Eq '^[[:space:]]*lxc\.start\.auto[[:space:]]*=[[:space:]]*1' "$config" || start=auto
+  # the path may have its storage driver as a prefix (lxc.container.conf(5), "Root file system")
+  root=$(sed -n 's/^[[:space:]]*lxc\.rootfs\(\.path\)\{0,1\}[[:space:]]*=[[:space:]]*\([a-z]*:\)\{0,1\}//p' "$config" | tail -n 1)
+  echo "container ${name##*/} $start $(readlink -m -- "$root")"
+done
+for domain in /etc/libvirt/qemu/*.xml /etc/libvirt/libxl/*.xml; do
+  [ -e "$domain" ] || continue
+  name=${domain##*/}
+  start=manual
+  [ ! -L "${domain%/*}/autostart/$name" ] || start=auto
+  sed -n "s/.*<source \(file\|dev\)='\([^']*\)'.*/\2/p" "$domain" | while IFS= read -r disk; do
+    echo "VM ${name%.xml} $start $disk"
+  done
+done

@@ -1,0 +1,181 @@
+# A pair as the guides of LINBIT and ClusterLabs build it, without Cairn, and with the usual mistakes.
+# The first argument names the stage to run on this node.
+#
+#   raid1 md0 -> vg0 -> webdata -> DRBD web -> ext4, floating IP and a service under Pacemaker
+#                    -> pool -> files -> DRBD share -> vgshare -> home -> XFS from fstab, and a container
+set -eu
+
+resource() { # NAME MINOR PORT DISK
+  cat > "/etc/drbd.d/$1.res" <<END
+resource $1 {
+  protocol C;
+  device /dev/drbd$2;
+  disk $4;
+  meta-disk internal;
+  net { cram-hmac-alg sha1; shared-secret "Kx7-not-for-output"; }
+  on alice { address 10.0.254.1:$3; }
+  on bob { address 10.0.254.2:$3; }
+}
+END
+}
+
+storage() {
+  mdadm --create /dev/md0 --run --assume-clean --level=1 --raid-devices=2 /dev/disk/by-id/virtio-hdd1 /dev/disk/by-id/virtio-hdd2
+  cat > /etc/lvm/lvmlocal.conf <<'END'
+devices {
+  scan_lvs = 1
+  global_filter = [ "r|/dev/sdb1|" ]
+}
+END
+  vgcreate vg0 /dev/md0
+  lvcreate --size 128M --name webdata vg0
+  lvcreate --size 400M --thinpool pool vg0
+  lvcreate --virtualsize 1G --thin --name files vg0/pool
+  ip address add "10.0.254.$([ "$(uname -n)" = alice ] && echo 1 || echo 2)/30" dev eth1 2> /dev/null || true
+  ip link set eth1 up
+  sed -i 's/usage-count yes/usage-count no/' /etc/drbd.d/global_common.conf
+  resource web 3 7801 /dev/vg0/webdata
+  resource share 5 7805 /dev/vg0/files
+  sed -i 's/net { /net { after-sb-0pri discard-younger-primary; /' /etc/drbd.d/share.res
+  drbdadm create-md --force all
+  drbdadm up all
+  mkdir -p /srv/www /srv/home /var/lib/lxc/wiki
+  echo '/dev/vgshare/home /srv/home xfs noatime,nofail 0 0' >> /etc/fstab
+  printf 'lxc.rootfs.path = dir:/srv/home/wiki\nlxc.start.auto = 1\n' > /var/lib/lxc/wiki/config
+  printf '[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n' > /etc/systemd/system/shop.service
+  systemctl enable shop.service
+}
+
+data() {
+  drbdadm wait-connect all
+  drbdadm new-current-uuid --clear-bitmap web/0
+  drbdadm new-current-uuid --clear-bitmap share/0
+  drbdadm primary all
+  mkfs.ext4 -q /dev/drbd3
+  drbdadm secondary web
+  vgcreate vgshare /dev/drbd5
+  lvcreate --size 320M --name home vgshare
+  mkfs.xfs -q /dev/vgshare/home
+  mount /srv/home
+}
+
+pacemaker() {
+  mkdir -p /etc/corosync
+  cat > /etc/corosync/corosync.conf <<'END'
+totem {
+  version: 2
+  cluster_name: shop
+  token: 30000
+}
+nodelist {
+  node {
+    name: alice
+    nodeid: 1
+    ring0_addr: 10.0.254.1
+  }
+  node {
+    name: bob
+    nodeid: 2
+    ring0_addr: 10.0.254.2
+  }
+}
+quorum {
+  provider: corosync_votequorum
+  two_node: 1
+}
+END
+  apt-get -qq update
+  DEBIAN_FRONTEND=noninteractive apt-get -qq -y -o Dpkg::Options::=--force-confold install --no-install-recommends corosync pacemaker pacemaker-cli-utils
+  systemctl start pacemaker
+}
+
+resources() {
+  until crm_node --quorum 2> /dev/null | grep -qx 1 && crmadmin --dc_lookup > /dev/null 2>&1; do sleep 2; done
+  crm_attribute --name stonith-enabled --update false
+  cibadmin --replace --scope resources --xml-pipe <<'END'
+<resources>
+  <clone id="WebData-clone">
+    <meta_attributes id="WebData-meta">
+      <nvpair id="WebData-promotable" name="promotable" value="true"/>
+      <nvpair id="WebData-notify" name="notify" value="true"/>
+    </meta_attributes>
+    <primitive id="WebData" class="ocf" provider="linbit" type="drbd">
+      <instance_attributes id="WebData-set"><nvpair id="WebData-resource" name="drbd_resource" value="web"/></instance_attributes>
+    </primitive>
+  </clone>
+  <group id="WebSite">
+    <meta_attributes id="WebSite-meta"><nvpair id="WebSite-role" name="target-role" value="Stopped"/></meta_attributes>
+    <primitive id="WebFS" class="ocf" provider="heartbeat" type="Filesystem">
+      <instance_attributes id="WebFS-set">
+        <nvpair id="WebFS-device" name="device" value="/dev/drbd/by-res/web/0"/>
+        <nvpair id="WebFS-directory" name="directory" value="/srv/www"/>
+        <nvpair id="WebFS-fstype" name="fstype" value="ext4"/>
+      </instance_attributes>
+    </primitive>
+    <primitive id="ClusterIP" class="ocf" provider="heartbeat" type="IPaddr2">
+      <instance_attributes id="ClusterIP-set">
+        <nvpair id="ClusterIP-ip" name="ip" value="10.1.0.30"/>
+        <nvpair id="ClusterIP-mask" name="cidr_netmask" value="32"/>
+      </instance_attributes>
+    </primitive>
+    <primitive id="Shop" class="systemd" type="shop"/>
+  </group>
+</resources>
+END
+  constraint '<rsc_colocation id="fs-with-drbd" rsc="WebSite" with-rsc="WebData-clone" with-rsc-role="Promoted" score="INFINITY"/>'
+  constraint '<rsc_location id="cli-prefer-WebSite" rsc="WebSite" role="Started" node="alice" score="INFINITY"/>'
+  until drbdadm role web | grep -q ^Primary; do sleep 2; done
+  crm_resource --resource WebSite --meta --delete-parameter target-role
+  until systemctl --quiet is-active shop.service; do sleep 2; done
+}
+
+constraint() { cibadmin --create --scope constraints --xml-text "$1"; }
+
+# on one node only
+drift() {
+  sed -i 's/net { /net { max-buffers 8000; /' /etc/drbd.d/web.res
+  mdadm /dev/md0 --fail /dev/disk/by-id/virtio-hdd2 --remove /dev/disk/by-id/virtio-hdd2
+}
+
+# the fixes that the findings give
+repair_node() {
+  sed -i 's/max-buffers 8000; //; s/discard-younger-primary/disconnect/' /etc/drbd.d/*.res
+  sed -i 's|^  net {|  disk { fencing resource-and-stonith; }\n  handlers { fence-peer "/usr/lib/drbd/crm-fence-peer.sh"; after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh"; }\n&|' /etc/drbd.d/web.res
+  drbdadm adjust all
+  sed -i 's/noatime,nofail/noatime,noauto/' /etc/fstab
+  sed -i 's/lxc.start.auto = 1/lxc.start.auto = 0/' /var/lib/lxc/wiki/config
+  systemctl disable shop.service drbd.service
+  cat > /etc/lvm/lvmlocal.conf <<'END'
+devices {
+  scan_lvs = 1
+  global_filter = [ "r|/dev/vg0/files|" ]
+}
+activation { thin_pool_autoextend_threshold = 70 }
+END
+  if grep -q '\[U_\]' /proc/mdstat; then
+    mdadm /dev/md0 --add /dev/disk/by-id/virtio-hdd2
+    while grep -q '\[U_\]' /proc/mdstat; do sleep 1; done
+  fi
+}
+
+repair_cib() {
+  cibadmin --delete --xpath "//rsc_location[@id='cli-prefer-WebSite']"
+  constraint '<rsc_order id="fs-after-drbd" first="WebData-clone" first-action="promote" then="WebSite" then-action="start"/>'
+  for node in alice:5 bob:6; do
+    id=fence-${node%:*}
+    cibadmin --create --scope resources --xml-pipe <<END
+<primitive id="$id" class="stonith" type="fence_ipmilan">
+  <instance_attributes id="$id-set">
+    <nvpair id="$id-host" name="pcmk_host_list" value="${node%:*}"/>
+    <nvpair id="$id-ip" name="ip" value="10.1.9.${node#*:}"/>
+    <nvpair id="$id-user" name="username" value="admin"/>
+    <nvpair id="$id-password" value="Kx7-not-for-output" name="password"/>
+  </instance_attributes>
+  <meta_attributes id="$id-meta"><nvpair id="$id-role" name="target-role" value="Stopped"/></meta_attributes>
+</primitive>
+END
+  done
+  crm_attribute --name stonith-enabled --update true
+}
+
+"$1"
