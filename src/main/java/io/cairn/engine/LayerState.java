@@ -67,9 +67,9 @@ public record LayerState(
    * A resync or verification in progress.
    *
    * @param what completes the sentence "r0 is ...", as in {@code resyncing to node2}
-   * @param percent how much is done, 0 to 100, rounded down: an unfinished one never shows as 100
-   * @param rate bytes per second, where it is known
-   * @param left how long it will take at that rate, where it is known
+   * @param percent the progress, 0 to 100, rounded down: an unfinished one never shows as 100
+   * @param rate bytes per second, if known
+   * @param left the remaining time at that rate, if known
    */
   public record Sync(String what, int percent, Optional<Size> rate, Optional<Duration> left) {}
 

@@ -9,8 +9,8 @@ import java.util.List;
  * The state of one aspect of a node itself, as opposed to its layers.
  *
  * @param aspect one or two words, as in {@code time}, {@code network lan}
- * @param detail what was seen, as in {@code br0 up with 10.1.0.5/24 over eth0}
- * @param findings what is wrong, in words
+ * @param detail the observed state, as in {@code br0 up with 10.1.0.5/24 over eth0}
+ * @param findings its problems
  */
 public record NodeState(
     NodeName node, String aspect, Health health, String detail, List<Finding> findings) {

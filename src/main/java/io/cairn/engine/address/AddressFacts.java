@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * The facts that one node reported about one floating IP.
  *
- * @param isThere whether an interface has it
+ * @param isThere whether an interface has the address
  * @param unitState systemd's ActiveState of its unit
  * @param enabled whether its unit starts at boot
  * @param result how the unit last ended

@@ -7,11 +7,11 @@
  *   settings               repository, schedule and retention; read by backup.sh
  *   password               of the repository, the same on all nodes
  *   key, key.pub           the node's SSH key for the backup server, whose key is in known_hosts
- *   pinned_hosts           in place of known_hosts, where the file has host-key
+ *   pinned_hosts           in place of known_hosts, if the file has host-key
  *   bucket, login          the access key of an S3 bucket; USER:PASSWORD of a REST server
  *   LAYER.last             the start of the last backup, in seconds since 1970
  *   LAYER.error            why the last attempt failed
- *   LAYER.ahead            the time of a backup from the future, where there is one
+ *   LAYER.ahead            the time of a backup from the future, if there is one
  *   LAYER.source           when the last complete one was begun, and "snapshot" or "live: WHY"
  *   LAYER.inventory        its Btrfs subvolumes, and the number and size of its files; is backed up too
  *   LAYER.unpruned         since when pruning has failed, and why

@@ -10,13 +10,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One question to a node: a piece of POSIX shell that only reads. Probes of the same name are asked
- * once. It may be killed at any point, and may run beside other probes while one is blocked.
+ * A read-only POSIX shell script that queries a node. Probes of the same name run once. It may be
+ * killed at any point, and may run beside other probes while one is blocked.
  *
  * @param name unique, as in {@code drbd:proc}
- * @param script what answers it; runs under {@code LC_ALL=C}, its exit status and both outputs are
- *     kept
- * @param units what the script asks {@code UnitStates} for
+ * @param script runs under {@code LC_ALL=C}; its exit status and both outputs are kept
+ * @param units the units that the script queries through {@code UnitStates}
  * @param scansDevices whether it reads every block device, so that it is not run while DRBD has
  *     suspended I/O
  * @param fallback a script that gives a part of the answer when {@code script} is blocked

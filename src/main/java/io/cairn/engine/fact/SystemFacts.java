@@ -9,14 +9,13 @@ import java.util.Map;
  * @param hostName what {@code uname -n} prints
  * @param kernel what {@code uname -r} prints
  * @param osRelease the keys of os-release(5), as in {@code ID}, {@code VERSION_ID}
- * @param userId the user that Cairn is there; 0 is root
+ * @param userId the UID that Cairn runs as on the node; 0 is root
  * @param bootId changes with every boot
- * @param ahead how far the node's clock is ahead of this machine's; negative when it is behind. It
- *     is too small by the time that a line takes from there
- * @param memoryBytes all of its memory
+ * @param ahead how far the node's clock is ahead of this machine's; negative when it is behind. The
+ *     value is too small by the latency from the node
+ * @param memoryBytes the total memory
  * @param modules the kernel modules that are loaded, with their version where they have one
- * @param packages the Debian packages that are installed, of those that were asked for, with their
- *     version
+ * @param packages those of the queried Debian packages that are installed, with their version
  */
 public record SystemFacts(
     String hostName,

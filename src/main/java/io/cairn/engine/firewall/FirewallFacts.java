@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 /**
  * The facts that a node reported about its firewall and open ports.
  *
- * @param isLoaded whether the table is as it was loaded last
+ * @param isLoaded whether the table is unchanged since it was last loaded
  * @param isEnabled whether it is loaded at boot
- * @param loginPorts where its SSH server answers
- * @param listening what can be reached from outside where nothing forbids it
+ * @param loginPorts the ports of its SSH server
+ * @param listening the ports that are reachable from outside without a firewall
  * @param forwarded the ports that other programs' rules forward, past the input chain
  */
 record FirewallFacts(

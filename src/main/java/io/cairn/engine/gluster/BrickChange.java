@@ -33,7 +33,7 @@ sealed interface BrickChange {
   /**
    * Compares replica sets, because GlusterFS appends new ones whatever their position in the file.
    *
-   * @param there the volume's bricks, set by set
+   * @param there the volume's current bricks, by replica set
    * @param replicaCount the number of bricks in each of these sets
    */
   static BrickChange between(

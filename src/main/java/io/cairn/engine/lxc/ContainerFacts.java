@@ -16,17 +16,17 @@ import java.util.stream.Collectors;
 /**
  * The facts that one node reported about one container.
  *
- * @param root what is known of its root file system; only the node that has the file system mounted
- *     can tell
+ * @param root the state of its root file system; only the node that has the file system mounted can
+ *     report it
  * @param isOpen whether every user of the node can enter its directory
  * @param writable the mount point and the directory of all containers, unless only root can write
  *     there
- * @param link where its name among the node's containers leads to; empty where there is none
- * @param unitState systemd's ActiveState of its unit; empty where unknown
+ * @param link the target of its link in /var/lib/lxc; empty if there is none
+ * @param unitState systemd's ActiveState of its unit; empty if unknown
  * @param unitResult how the unit last ended
- * @param enabled systemd's word for whether the unit starts at boot
- * @param state LXC's word, as in RUNNING; empty where LXC knows no such container
- * @param ready whether what must answer in it does
+ * @param enabled systemd's UnitFileState: whether the unit starts at boot
+ * @param state LXC's state, as in RUNNING; empty if LXC knows no such container
+ * @param ready the result of its {@code ready} check
  */
 record ContainerFacts(
     Root root,

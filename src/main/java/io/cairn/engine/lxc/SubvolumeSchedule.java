@@ -32,12 +32,12 @@ import java.util.stream.Stream;
 /**
  * The scheduled snapshots of a Btrfs layer, or of a container on one.
  *
- * <p>They are what {@code cairn snapshot create} makes. Which of them are of a schedule, marks
- * beside them say; only what has a mark is ever deleted by the schedule:
+ * <p>They are the same as those of {@code cairn snapshot create}. Marker files identify the
+ * scheduled ones, and a schedule deletes only snapshots with a marker:
  *
  * <pre>
  * MOUNT/.cairn/snapshots/LAYER/every-1h-20261127T090000Z   the snapshot
- * MOUNT/.cairn/schedules/LAYER/every-1h-20261127T090000Z   its mark, an empty file
+ * MOUNT/.cairn/schedules/LAYER/every-1h-20261127T090000Z   its marker, an empty file
  * </pre>
  *
  * @param place the layer's name, and the file system

@@ -12,16 +12,16 @@ import java.util.Optional;
 /**
  * The state of one VM that one node reported.
  *
- * @param unitState systemd's ActiveState of its unit; empty where unknown
+ * @param unitState systemd's ActiveState of its unit; empty if unknown
  * @param result how the unit last ended
  * @param id the UUID of the VM of that name on the node; empty if none is defined
  * @param size the disk size that the VM sees; empty if not recorded
  * @param hasProcessor whether KVM or Xen is available
  * @param lacksHvm whether Xen has neither VT-x nor AMD-V there
- * @param hasLocalImage whether a file there is taken in place of the download; asked only for Xen
+ * @param hasLocalImage whether a local file is used instead of the download; probed only for Xen
  * @param unbooted for how long it has run without writing to its disk or sending a packet; empty
  *     once it has done either
- * @param state in a word, as in {@code running} or {@code paused}; empty where it is off
+ * @param state in a word, as in {@code running} or {@code paused}; empty if the VM is off
  */
 record VmFacts(
     String unitState,

@@ -41,8 +41,7 @@ final class VmRestoreCheck {
   /**
    * Shell that tests the restored copy.
    *
-   * @param copy shell for the directory that stands for the root of the copy, or for the image of a
-   *     device
+   * @param copy shell for the root directory of the restored copy, or for the image of a device
    * @param file the path of the disk, unless it is a device
    */
   static Optional<String> run(Layer.Machine layer, String copy, Optional<String> file) {

@@ -14,7 +14,7 @@
  * </pre>
  *
  * <p>Without KVM, QEMU emulates the CPU, which is slow. Debian's packages define a network named
- * default in libvirt and do not start it: nothing of it is used here.
+ * default in libvirt and do not start it; Cairn does not use it.
  *
  * <p>A device's content shows whether the image was written completely, because the partition table
  * is written last.

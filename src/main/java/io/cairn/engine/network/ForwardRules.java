@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 /**
  * The firewall rules for forwarded packets, on a node where they also apply to bridged frames.
  *
- * @param iptables as {@code iptables --list-rules} prints them (iptables(8)); none where nothing is
- *     handed over
+ * @param iptables as {@code iptables --list-rules} prints them (iptables(8)); none if bridged
+ *     frames do not pass through iptables
  * @param dropping further chains that drop what no rule accepts
  */
 record ForwardRules(List<String> iptables, List<Chain> dropping) {

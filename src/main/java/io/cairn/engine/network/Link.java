@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One interface as {@code ip address show} tells it.
+ * One interface as {@code ip address show} reports it.
  *
  * @param index its number in the kernel
  * @param kind {@code bridge}, {@code vlan}, ...; empty for a real interface

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /**
  * One file of netplan's configuration.
  *
- * @param network what stands below {@code network:}
+ * @param network the content of {@code network:}
  */
 record NetplanFile(String path, String text, Entries network) {
   /** The placeholder for a secret value, which never leaves the node. */

@@ -9,13 +9,12 @@ import java.util.Optional;
  * The facts that one node reported about its networks.
  *
  * @param routes default routes of both families
- * @param configuration what says how its interfaces shall be; empty where nothing is known that
- *     does
+ * @param configuration the interfaces' configuration; empty if no supported tool manages them
  * @param digests SHA-256 of every file of that configuration
- * @param foreign what runs an interface other than ifupdown, by the interface's name
- * @param speeds in Mb/s, where the interface knows it; a virtual one does not
- * @param failed services of ifupdown that failed, with systemd's word for how
- * @param forwarded what the firewall says of frames that pass a bridge
+ * @param foreign the tool that manages an interface, unless it is ifupdown, by interface name
+ * @param speeds in Mb/s, if the interface reports it; a virtual one does not
+ * @param failed the failed services of ifupdown, with systemd's Result
+ * @param forwarded the firewall's rules for bridged frames
  */
 record NetworkFacts(
     List<Link> links,

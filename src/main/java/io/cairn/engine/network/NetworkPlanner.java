@@ -33,7 +33,7 @@ final class NetworkPlanner {
    * The node's steps.
    *
    * @param before the node whose network must be confirmed before this one's is touched, so that a
-   *     wrong file costs one node at most
+   *     wrong file cuts off one node at most
    */
   List<Step> plan(Optional<NodeName> before) {
     List<String> tooSlow = FailedServices.tooSlow(verdict.facts());

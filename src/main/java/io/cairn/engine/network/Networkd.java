@@ -10,13 +10,13 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 
 /**
- * The configuration of systemd-networkd on a node where nobody else writes it.
+ * The configuration of systemd-networkd on a node where no other tool generates it.
  *
- * <p>Of all files that match an interface the first one counts, by name (systemd.network(5)). Those
- * of others therefore stay as they are: Cairn's come first, for the interfaces that they name.
+ * <p>The first file by name that matches an interface applies (systemd.network(5)). Other files
+ * therefore stay unchanged: Cairn's sort first, and apply to the interfaces that they name.
  *
  * @param files by path, with their texts
- * @param applied the file that counts for each interface now
+ * @param applied the file that currently applies to each interface
  */
 record Networkd(SequencedMap<String, String> files, Map<String, String> applied)
     implements Configuration {

@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 /**
  * All simultaneous changes to the networks of one node.
  *
- * @param configuration as it will be
- * @param files the files as they will be; Cairn's own first
- * @param down interfaces that go down before, as they are configured now
- * @param up interfaces that come up after; a bridge after its port
- * @param made bridges that are new
+ * @param configuration the configuration afterwards
+ * @param files the files afterwards; Cairn's own first
+ * @param down the interfaces to take down first, with their current configuration
+ * @param up the interfaces to bring up afterwards; a bridge after its port
+ * @param made the new bridges
  */
 record NodeChange(
     List<Decision.Change> parts,

@@ -16,9 +16,9 @@ import java.util.Optional;
 /**
  * The decisions and findings for all networks of one node.
  *
- * @param configured its configuration as surveyed; empty where nothing is known that writes it
+ * @param configured its configuration as surveyed; empty if no supported tool manages it
  * @param written its configuration afterwards
- * @param changes in the order of the networks; none while something is refused
+ * @param changes in the order of the networks; none if any network is refused
  */
 record NodeVerdict(
     NodeName node,

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * The kernel modules that a node needs, as modinfo(8) sees them for the running kernel.
  *
  * @param available those that can be loaded, or are built in
- * @param missing those that are not there
+ * @param missing those that are not installed
  * @param forbidden those that modprobe.d(5) forbids to load
  * @param kernel whether the running kernel's modules are still installed
  */

@@ -14,10 +14,10 @@ import java.util.Optional;
  *
  * @param active whether each time service runs, by its name without {@code .service}
  * @param timesyncd whether systemd-timesyncd has set the clock since boot
- * @param tracking what chronyd says of its clock, where it answered
+ * @param tracking chronyd's tracking report, if it answered
  * @param sources the addresses or names of chronyd's sources
- * @param booted when the node was booted by its own clock, in seconds since the epoch: that changes
- *     when somebody sets the clock (proc_stat(5), btime)
+ * @param booted when the node was booted by its own clock, in seconds since the epoch: it changes
+ *     when the clock is set (proc_stat(5), btime)
  */
 record TimeFacts(
     Map<String, Boolean> active,

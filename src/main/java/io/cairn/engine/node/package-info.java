@@ -1,14 +1,14 @@
 /**
- * The node itself: packages, host names, time, and whether it is fit to be worked on at all.
+ * The node itself: packages, host names, time, and whether Cairn can manage it at all.
  *
- * <p>Tried for Debian 12 and 13: apt 2.6 and 3.0, dpkg, chrony 4.3 and 4.6, systemd 252 and 257.
+ * <p>Tested with Debian 12 and 13: apt 2.6 and 3.0, dpkg, chrony 4.3 and 4.6, systemd 252 and 257.
  * Man pages: apt-get(8), hosts(5), chrony.conf(5), chronyc(1), modinfo(8), deb-systemd-helper(1p).
  *
- * <p>It refuses (with findings {@code NODE-01} to {@code NODE-16}) nodes that do not answer, where
- * Cairn is not root, whose system is another, whose name is not what the cluster file says, that
- * lack a kernel module or free disk space. A clock that is wrong is set, by chrony where that knows
- * the time. It never removes a package, with one exception: chrony takes the place of
- * systemd-timesyncd where that does not keep the time.
+ * <p>The engine refuses (findings {@code NODE-01} to {@code NODE-19}, of which some only warn)
+ * nodes that are unreachable, give Cairn no root privileges, run an unsupported system, have a
+ * different host name than the cluster file, or lack a kernel module or free disk space. It sets a
+ * wrong clock, through chrony if chrony knows the time. It never removes a package, with one
+ * exception: chrony replaces systemd-timesyncd if that does not synchronize the clock.
  */
 @NullMarked
 package io.cairn.engine.node;

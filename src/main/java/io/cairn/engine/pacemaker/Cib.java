@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Pacemaker's configuration ("Pacemaker Explained", 2.1). What an administrator has added has other
- * ids, and stays.
+ * Pacemaker's configuration ("Pacemaker Explained", 2.1). Entries that an administrator has added
+ * have other IDs, and are kept.
  *
- * <p>Scores: the preferred node 50, staying 200, failback 300, a node that is not worse off than
+ * <p>Scores: the preferred node 50, stickiness 200, failback 300, a node that is not worse off than
  * its peer 1000. The node attributes come from the resource agent node.sh.
  */
 record Cib(Members members, OperationTimeouts limits) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * The users and groups of a service on its nodes. Files are owned by id, so each needs the same id
  * on all of them.
  *
- * @param seen what the nodes answered, the active ones first
+ * @param seen the nodes' replies, those of active nodes first
  */
 record Accounts(Layer.Service layer, Map<NodeName, ServiceFacts> seen) {
   /** Larger than the number of known accounts, so that no two of them ever try the same ID. */

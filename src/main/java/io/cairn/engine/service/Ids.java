@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 /**
  * The UIDs, or the GIDs, that one node reported, each by the name of its account.
  *
- * @param accounts the node's own
- * @param owners those that own the service's files; empty where these are not mounted
+ * @param accounts the node's accounts
+ * @param owners those that own the service's files; empty if these are not mounted
  * @param data the owner of each {@link KnownAccount#data} that is mounted and is not root's,
  *     whichever account has that id on the node
  */

@@ -8,7 +8,7 @@ import java.util.List;
  * takes the first id that is free on that node (Debian Policy, 9.2.2), and keeps an account that
  * exists.
  *
- * @param packages a regular expression for the packages that lead to it
+ * @param packages a regular expression for the packages that create the account
  * @param data the directory that the package gives to the account
  * @param preferredId the same in every cluster, so that a backup fits rebuilt nodes
  */

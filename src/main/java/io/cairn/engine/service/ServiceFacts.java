@@ -9,9 +9,9 @@ import java.util.List;
 /**
  * The facts that one node reported about one service.
  *
- * @param unitState systemd's ActiveState; empty where unknown
+ * @param unitState systemd's ActiveState; empty if unknown
  * @param result how the unit last ended
- * @param ready whether it does what {@code ready} asks; only a running one is asked
+ * @param ready the result of its {@code ready} check; only a running service is checked
  * @param triggers the sockets, timers and paths that start it and do not follow it yet
  * @param missing its packages that are not installed
  */

@@ -46,7 +46,7 @@ final class ServiceRestoreCheck {
   /**
    * Shell that tests the restored data, if the service can be tested.
    *
-   * @param copy shell for the directory that stands for the root
+   * @param copy shell for the root directory of the restored copy
    */
   static Optional<String> run(Layer.Service layer, String copy, Cluster cluster) {
     if (!isOf(layer, cluster)) {

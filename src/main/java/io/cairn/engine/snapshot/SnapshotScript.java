@@ -8,14 +8,14 @@ import io.cairn.shell.Script;
  * The common part of the scripts that take a layer's scheduled snapshots (POSIX sh with GNU
  * coreutils): it decides when a snapshot is due, and which ones to prune.
  *
- * <p>An engine says how it sees, takes and deletes them, in these functions:
+ * <p>Each engine supplies these functions to list, take and delete snapshots:
  *
  * <pre>
- * look                 reads what is there, or ends the script
+ * look                 reads the existing snapshots, or ends the script
  * of_schedule EVERY    prints the names of the snapshots of one schedule, the oldest first; each ends
- *                      in -TIME as {@code $stamp} has it
- * take EVERY           takes one, of the moment {@code $stamp}; fails where it could not
- * delete NAME          deletes one of them
+ *                      in -TIME, in the format of {@code $stamp}
+ * take EVERY           takes a snapshot named for the time {@code $stamp}, or fails
+ * delete NAME          deletes a snapshot
  * </pre>
  */
 public final class SnapshotScript {

@@ -25,7 +25,7 @@ import java.util.function.Function;
 /**
  * The snapshot timers and services of a node (systemctl(1), "show").
  *
- * @param now the node's clock when it was asked; empty where it has none of these units
+ * @param now the node's clock at the survey; empty if the node has none of these units
  * @param up how long the node has been up
  * @param units the properties of each by its name
  */

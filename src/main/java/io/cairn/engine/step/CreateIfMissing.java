@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * For what the survey could not look at, because the resource below was not in use on the node: the
- * step looks itself, when it is, and makes only what is missing.
+ * The creation of an object that the survey could not inspect, because the resource below was not
+ * active on the node. The step checks at run time, and creates the object only if it is missing.
  *
- * @param there holds where it is there, and Cairn's
+ * @param there holds if the object exists and belongs to Cairn
  */
 public record CreateIfMissing(String name, Guard there) {
   /** The suffix for the intent of a step. */

@@ -10,7 +10,7 @@ import io.cairn.shell.Shell;
  * step acts.
  *
  * @param what a sentence that is true when it holds, as in {@code the disk carries no signature}
- * @param test exits 0 when it holds; what it prints is shown when it does not
+ * @param test exits 0 when it holds; its output is shown otherwise
  */
 public record Guard(String what, Command test) {
   /** A guard tested by a piece of shell. */

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
  *
  * @param path absolute path
  * @param mode octal permissions, as in {@code 0644}
- * @param check the parser's command, {@value #CANDIDATE} standing for the temporary file; empty
- *     where there is none
+ * @param check the parser's command, {@value #CANDIDATE} standing for the temporary file; empty if
+ *     there is none
  */
 public record ManagedFile(String path, String mode, Content content, List<String> check) {
   /** The directory on the node that keeps previous versions. */

@@ -4,8 +4,8 @@ import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 
 /**
- * A directory directly below a mount point whose content root trusts, as that of containers. The
- * mount point may belong to the user of a service, who could then put another in its place.
+ * A directory directly below a mount point whose content root trusts, such as that of the
+ * containers. The mount point may belong to a service's user, who could replace the directory.
  */
 public record RootDirectory(String mount, String name) {
   /** The keyword before a path in the output of {@link #probe}. */

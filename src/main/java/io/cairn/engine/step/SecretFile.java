@@ -3,10 +3,10 @@ package io.cairn.engine.step;
 import io.cairn.shell.Script;
 
 /**
- * A secret that is made on one node and carried to others; it is shown nowhere.
+ * A secret that is generated on one node and copied to the others; it is never shown.
  *
- * @param path of the file that holds it, for root alone
- * @param bytes how many it is made of, each two hexadecimal digits
+ * @param path the secret's file, which only root can read
+ * @param bytes the number of random bytes, each stored as two hexadecimal digits
  */
 public record SecretFile(String path, int bytes) {
   /** A secret of 20 random bytes. */

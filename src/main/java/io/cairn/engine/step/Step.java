@@ -15,7 +15,7 @@ import java.util.TreeSet;
  *
  * @param id {@code subject/verb@node}, unique in a plan
  * @param intent one sentence: what it does
- * @param why what was observed that makes it needed
+ * @param why the observation that requires the step
  * @param guards must hold on the node in the same script, immediately before it acts
  * @param checks must hold there immediately after
  * @param needs runs after every step that provides one of these
