@@ -50,7 +50,7 @@ public record BackupCredentials(Invocation invocation) {
       }
       String key = invocation.frontend().secretLine("Access key of the bucket, as ID:SECRET: ");
       if (!key.strip().matches("[^:\\s]+:\\S+")) {
-        throw new UserException("that is no access key: expected ID:SECRET. Nothing was changed.");
+        throw new UserException("that is not an access key: expected ID:SECRET. Nothing was changed.");
       }
       repository.tell(BackupOperations.BUCKET, key);
     }
@@ -80,7 +80,7 @@ public record BackupCredentials(Invocation invocation) {
     String login = backup.restUser().map(user -> user + ":" + typed).orElse(typed);
     int colon = login.indexOf(':');
     if (colon < 1) {
-      throw new UserException("that is no login: expected USER:PASSWORD. Nothing was changed.");
+      throw new UserException("that is not a login: expected USER:PASSWORD. Nothing was changed.");
     }
     return BackupOperations.restLogin(login.substring(0, colon), login.substring(colon + 1));
   }

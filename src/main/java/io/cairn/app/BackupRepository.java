@@ -48,7 +48,7 @@ public record BackupRepository(Session session, Backup backup) {
   /** The stored backups, oldest first. */
   List<StoredBackup> backups() {
     return BackupOperations.copies(ask(BackupOperations.LIST))
-        .orElseThrow(() -> new UserException("The output of restic is no list of backups."));
+        .orElseThrow(() -> new UserException("The output of restic is not a list of backups."));
   }
 
   /** The output of the script on the first node where it succeeds. */

@@ -58,7 +58,7 @@ public record ChangeBmcPassword(Invocation invocation, String node) {
               instanceof ScriptOutcome.Ended(var reply)) {
         if (!reply.ok()) {
           throw new UserException(
-              "%s does not let %s in with it; nothing was changed.\n%s"
+              "%s rejects the login from %s with that password; nothing was changed.\n%s"
                   .formatted(device.words(), other, reply.err().strip()));
         }
         return other;

@@ -101,7 +101,7 @@ record CloudVolumeGrowth(Invocation invocation, ClusterFile file, List<Disk> dis
     Size wanted = larger.apply(now);
     if (wanted.compareTo(now) < 0) {
       throw new UserException(
-          "The file has %s for %s, and no cloud makes a disk smaller. Nothing was changed."
+          "The file has %s for %s, and a cloud volume cannot shrink. Nothing was changed."
               .formatted(now, names(disks)));
     }
     String after = edited(wanted);

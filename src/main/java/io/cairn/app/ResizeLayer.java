@@ -164,7 +164,7 @@ public record ResizeLayer(Invocation invocation, String layer, String size, Chan
             .filter(layer -> !layer.equals(sized) && layer.fixedSize().isEmpty())
             .map(layer -> layer.name().text())
             .collect(Collectors.joining(", "));
-    return "In the file, %s gets the size %s in the place of its percentage."
+    return "In the file, %s gets the size %s instead of its percentage."
             .formatted(sized.name(), size.exactText())
         + (others.isEmpty()
             ? ""

@@ -31,7 +31,7 @@ public record ResolveSplitBrain(
   public Result run() {
     try (Session session = invocation.changing("cairn resolve " + layer)) {
       if (!(session.layer(layer) instanceof Layer.Drbd resource)) {
-        throw new UserException(layer + " is no DRBD resource; only these can have a split brain.");
+        throw new UserException(layer + " is not a DRBD resource; only these can have a split brain.");
       }
       Context context = session.emergencySurvey(List.of(resource));
       SplitBrain split =
@@ -40,7 +40,7 @@ public record ResolveSplitBrain(
                   () ->
                       new UserException(
                           layer
-                              + " is in no split brain that both its nodes show; nothing was changed."));
+                              + " has no split brain that both its nodes report; nothing was changed."));
       if (split.past() == SplitBrain.Past.NONE) {
         session.say(
             "The replicas hold unrelated data: one disk belongs to another resource, or was away for too long."

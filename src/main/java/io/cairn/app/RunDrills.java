@@ -105,6 +105,6 @@ public record RunDrills(Invocation invocation, Optional<String> node) {
         .orElseThrow(
             () ->
                 new UserException(
-                    "the drill did not begin: either nobody can write to the file systems, or the step above failed."));
+                    "the drill did not begin: either no client can write to the file systems, or the step above failed."));
   }
 }

@@ -41,7 +41,7 @@ public record RunLoad(
         Load.time(time)
             .orElseThrow(
                 () ->
-                    new UserException("'" + time + "' is no time: 30s, 5m or 1h, a day at most."));
+                    new UserException("'" + time + "' is not a duration: 30s, 5m or 1h, a day at most."));
     try (Session session = invocation.reading()) {
       Layer on = session.layer(layer);
       Context context = session.survey();
@@ -59,7 +59,7 @@ public record RunLoad(
             .connection()
             .ask(
                 node,
-                "command -v %1$s > /dev/null || { echo 'it has no %1$s; there: apt install %1$s' >&2; exit 1; }\n%2$s"
+                "command -v %1$s > /dev/null || { echo '%1$s is not installed; on that node: apt install %1$s' >&2; exit 1; }\n%2$s"
                     .formatted(load.tool(), load.script(wanted)))
             .orElseThrow(() -> new UserException(node + " does not answer any more."));
     List<Load.Figures> figures = load.read(reply.out());

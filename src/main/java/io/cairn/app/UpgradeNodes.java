@@ -110,7 +110,7 @@ public record UpgradeNodes(Invocation invocation, boolean reboot) {
         upgrade
             .due()
             .orElseThrow(
-                () -> new UserException(upgrade.node() + " cannot ask for newer packages."));
+                () -> new UserException(upgrade.node() + " cannot check for package updates."));
     if (!due.isCurrent()) {
       session
           .reporter()

@@ -12,7 +12,7 @@ public record VerifyReplicas(Invocation invocation, String layer) {
   public Result run() {
     try (Session session = invocation.changing("cairn verify " + layer)) {
       if (!(session.layer(layer) instanceof Layer.Drbd resource)) {
-        throw new UserException(layer + " is no DRBD resource.");
+        throw new UserException(layer + " is not a DRBD resource.");
       }
       return session.run(
           Recovery.verify(session.survey(), resource),

@@ -85,7 +85,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
             (cluster.failover() == Failover.MANUAL
                     ? "with 'failover: manual'"
                     : "for a third replica")
-                + " somebody would have to go to "
+                + " an operator would have to restart "
                 + node);
   }
 

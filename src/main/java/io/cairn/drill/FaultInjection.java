@@ -30,7 +30,7 @@ record FaultInjection(Drill drill) {
       case POWER -> here("Cut the power of " + node, SOON + powerOff(node));
       case HANG ->
           here(
-              "Have the kernel of " + node + " hang",
+              "Hang the kernel of " + node,
               SOON + "echo 0 > /proc/sys/kernel/panic; echo c > /proc/sysrq-trigger");
       case LINK -> here("Cut the replication link", cut(drill.replicationAddresses()));
       case LAN -> here("Cut the SSH network between the nodes", cut(drill.lan()));
@@ -88,7 +88,7 @@ record FaultInjection(Drill drill) {
       // after watchdog fencing, Pacemaker does not come back to the BMC
       String powerOn = drill.hasWatchdog() ? "; stonith_admin --unfence " + victim : "";
       steps.add(
-          step(survivor, "Have the BMC of " + victim + " not answer", cut(devices) + powerOn));
+          step(survivor, "Block access to the BMC of " + victim, cut(devices) + powerOn));
     }
     steps.add(step(victim, "Cut the power of " + victim, "sleep 5; " + powerOff(victim)));
     return steps;

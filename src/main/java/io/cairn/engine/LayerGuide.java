@@ -83,11 +83,11 @@ public interface LayerGuide {
     public static final KeptName WITHOUT_DATA =
         new KeptName(
             "has no data of its own",
-            "give it another name in the file, and destroy it by the old one first");
+            "destroy the layer under its old name, then rename it in the file");
 
     /** For a layer that is identified by its name, and whose data the user can copy. */
     public KeptName(String why) {
-      this(why, "declare a new one beside it, copy what it holds, and destroy the old one");
+      this(why, "declare a new layer, copy the data to it, and destroy the old layer");
     }
   }
 }

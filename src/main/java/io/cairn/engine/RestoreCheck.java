@@ -23,7 +23,7 @@ public final class RestoreCheck {
         ? Optional.empty()
         : Optional.of(
             Step.node(engine, "trial", node)
-                .says("Let it try out backups of " + what, script.path() + " is not as declared")
+                .says("Install the restore test for " + what, script.path() + " is not as declared")
                 .runs(Command.put(script))
                 .needs(Condition.node("packages", node))
                 .build());

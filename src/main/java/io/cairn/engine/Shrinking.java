@@ -24,7 +24,7 @@ public sealed interface Shrinking {
   /** The answer for a layer that can never shrink. */
   static Shrinking unsupported(Layer layer) {
     return new Refused(
-        layer.name() + " lies on it, and cannot become smaller.",
-        "Declare the size that is there.");
+        layer.name() + " is backed by the volume, and cannot shrink.",
+        "Declare the current size.");
   }
 }

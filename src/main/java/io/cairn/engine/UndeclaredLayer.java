@@ -27,16 +27,16 @@ public final class UndeclaredLayer {
 
   /** Advice on declaring the layer again or removing it, when only the user knows its line. */
   public static String putBack(String name) {
-    return "Put its lines back, to keep it, or to remove it with '" + destroy(name) + "'.";
+    return "Declare the layer again; then keep it, or remove it with '" + destroy(name) + "'.";
   }
 
   /** Advice for a layer that the file renames but that cannot be renamed. */
   public static String nameAgain(String name) {
-    return "Call the layer "
+    return "Rename the layer back to "
         + name
-        + " again. Where its data are not needed any more, '"
+        + ". If its data is no longer needed, then run '"
         + destroy(name)
-        + "' removes it then.";
+        + "'.";
   }
 
   /** The command that destroys the layer once it is declared again. */

@@ -42,7 +42,7 @@ public sealed interface Load {
     @Override
     public String script(Duration time) {
       return """
-          mountpoint --quiet -- %1$s || { echo 'it is not mounted here' >&2; exit 1; }
+          mountpoint --quiet -- %1$s || { echo 'the file system is not mounted on this node' >&2; exit 1; }
           folder=$(mktemp --directory %1$s/.cairn-load-XXXXXX) || exit 1
           trap 'rm -rf -- "$folder"' EXIT
           run() {

@@ -94,7 +94,7 @@ public final class Snapshots {
       case SnapshotTarget.Subvolumes _ when cowSize instanceof SnapshotCowSize.Growing ->
           new Answer.Refused(
               "Snapshots of " + layer.name() + " allocate space from its btrfs on demand.",
-              "Leave --room out.");
+              "Leave --size out.");
       case SnapshotTarget.Subvolumes _ ->
           subvolumes(new SubvolumeSnapshots(context).create(layer, name));
       case SnapshotTarget.Volumes volumes ->

@@ -175,7 +175,7 @@ public final class Surveyor {
                   formerNames)
               .withUnanswered(answers.unanswered()));
     } catch (UnreadableReply e) {
-      return new NodeSurvey.Unreachable("it answered, but not readably: " + e.getMessage());
+      return new NodeSurvey.Unreachable("its reply could not be parsed: " + e.getMessage());
     }
   }
 

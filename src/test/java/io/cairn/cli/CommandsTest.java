@@ -69,12 +69,12 @@ class CommandsTest {
     Said said = desk.cairn("apply", "--yes", "--target", "store1");
     assertThat(said.exit()).as(said.err()).isZero();
     assertThat(said.out())
-        .contains("a new survey finds nothing left to do in the chosen part. Left out: 12 steps: ");
+        .contains("a new survey finds nothing left to do in the selected part. Left out: 12 steps: ");
     assertThat(desk.marks("node1")).contains("store1.active").doesNotContain("mysql", "r1", "web");
     assertThat(desk.marks("node2")).containsExactly("r0", "store1", "tools");
     Said again = desk.cairn("apply", "--yes", "--target", "store1");
     assertThat(again.exit()).isZero();
-    assertThat(again.out()).startsWith("Nothing to do in the chosen part. Left out: 12 steps: ");
+    assertThat(again.out()).startsWith("Nothing to do in the selected part. Left out: 12 steps: ");
     assertThat(desk.cairn("plan", "--target", "store1").exit()).isZero();
     assertThat(desk.cairn("plan").exit()).isEqualTo(2);
   }
@@ -325,7 +325,7 @@ class CommandsTest {
   @Test
   void runbookAndDiagramOfAPartLeaveTheRestOut() {
     assertThat(desk.cairn("runbook", "--target", "r1").out())
-        .contains("Chosen: r1.", "Left out: 15 steps:")
+        .contains("Selected: r1.", "Left out: 15 steps:")
         .doesNotContain("store2.active");
     assertThat(desk.cairn("diagram", "--target", "mysql").out())
         .contains("mysql", "store1")
@@ -369,8 +369,8 @@ class CommandsTest {
     assertThat(desk.cairn("rename", "r0", "shop").err())
         .isEqualTo(
             "cairn: r0 is a DRBD resource, which all nodes identify by its name. Only volumes, thin pools"
-                + " and thin volumes are renamed. By hand: declare a new one beside it, copy what it"
-                + " holds, and destroy the old one. Nothing was changed.\n");
+                + " and thin volumes are renamed. By hand: declare a new layer, copy the data"
+                + " to it, and destroy the old layer. Nothing was changed.\n");
     assertThat(desk.cairn("rename", "r0", "r1").err())
         .isEqualTo("cairn: the cluster file has a layer r1 already. Nothing was changed.\n");
   }

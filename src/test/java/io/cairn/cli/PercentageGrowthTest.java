@@ -46,7 +46,7 @@ class PercentageGrowthTest {
   void addsToWhatIsThere() throws IOException {
     Desk.Said said = cairn("grow", "pool", "+1G", "--dry-run", "-f", file.toString());
     assertThat(said.err())
-        .contains("In the file, pool gets the size 9196M in the place of its percentage.");
+        .contains("In the file, pool gets the size 9196M instead of its percentage.");
     assertThat(said.out()).contains("Extend thin pool pool from 8.0 GiB to 9.0 GiB");
     assertThat(said.exit()).isEqualTo(ExitCode.CHANGES);
   }

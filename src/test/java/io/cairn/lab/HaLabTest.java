@@ -89,7 +89,7 @@ class HaLabTest {
 
   private static void nobodyDecidesWithoutBoardsThatWork(Program program) {
     program.cairn("lab", "board", "lie", "db1").exits(0);
-    assertThat(program.cairn("apply", "--yes", "--lab").exits(1).text()).contains("has no power");
+    assertThat(program.cairn("apply", "--yes", "--lab").exits(1).text()).contains("power is off");
     program.cairn("lab", "board", "refuse", "db1").exits(0);
     program.cairn("board", "db1", "--lab").exits(1);
     program.cairn("lab", "board", "heal", "db1").exits(0);

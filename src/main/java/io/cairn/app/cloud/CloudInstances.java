@@ -47,7 +47,7 @@ public final class CloudInstances {
     return provided(source)
         .flatMap(
             cluster -> {
-              frontend.reporter().progress("asking the cloud ...");
+              frontend.reporter().progress("querying the cloud ...");
               return OpenStackCloud.ask(cluster)
                   .map(cloud -> new CloudInstances(source, frontend, cluster, cloud));
             });
@@ -120,7 +120,7 @@ public final class CloudInstances {
     cloud
         .outside()
         .forEach(
-            (layer, address) -> frontend.reporter().say(layer + " has " + address + " outside."));
+            (layer, address) -> frontend.reporter().say(layer + " has the public IP " + address + "."));
   }
 
   /** The same for programs. */

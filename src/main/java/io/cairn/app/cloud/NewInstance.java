@@ -79,7 +79,7 @@ record NewInstance(NodeName node, LocalSsh ssh, Supplier<ConsoleLog> console, Re
       }
       if (isOver(start, LONGEST_BOOT)) {
         throw new UserException(
-            node + " does not let Cairn in after 10 minutes. See why: " + String.join(" ", login));
+            node + " still accepts no login after 10 minutes. See why: " + String.join(" ", login));
       }
       LocalSsh.pause();
     }

@@ -31,7 +31,7 @@ public final class ApplyOutcomes {
                 + " steps, and a new survey finds nothing left to do"
                 + (after.selection().isAll()
                     ? "."
-                    : " in the chosen part. " + PartialPlanText.leftOut(after)));
+                    : " in the selected part. " + PartialPlanText.leftOut(after)));
         return Result.DONE;
       }
       case Apply.Outcome.Refused(var planned) -> {
@@ -58,7 +58,7 @@ public final class ApplyOutcomes {
 
   private static String nothingToDo(Planner.Result planned, Session session) {
     if (!planned.selection().isAll()) {
-      return "Nothing to do in the chosen part. " + PartialPlanText.leftOut(planned);
+      return "Nothing to do in the selected part. " + PartialPlanText.leftOut(planned);
     }
     return planned.findings().isEmpty()
         ? "Nothing to do: every node is as " + session.cluster().name() + " says."

@@ -40,7 +40,7 @@ public record FenceCredentials(Session session, Context before, Apply.Approver a
     }
     if (!without.isEmpty()) {
       throw new UserException(
-          "%1$s could not be told the password of %2$s. When it answers: cairn bmc %3$s"
+          "%1$s did not receive the password of %2$s. When it answers: cairn bmc %3$s"
               .formatted(String.join(", ", without), device.words(), device.node()));
     }
   }

@@ -50,8 +50,8 @@ public final class Interruption implements AutoCloseable {
             ? "cairn: stopping: the running steps finish first, and no new one starts. Press Ctrl-C again to list them."
             : "cairn: still waiting for "
                 + display.running()
-                + ". A command is never cut off on a node. Ctrl-C once more ends Cairn without waiting;"
-                + " the node finishes by itself.");
+                + ". A command is never aborted on a node. Press Ctrl-C once more to exit without waiting;"
+                + " the command still runs to completion.");
   }
 
   private void end() {

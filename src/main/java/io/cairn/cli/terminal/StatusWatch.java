@@ -123,8 +123,8 @@ public final class StatusWatch {
 
     private String head() {
       long waiting = Duration.ofNanos(System.nanoTime() - asked).toSeconds();
-      String asking = answered || waiting < interval ? "" : "; asking for " + waiting + " s";
-      String at = text.isEmpty() ? "" : "; seen at " + seen.truncatedTo(ChronoUnit.SECONDS);
+      String asking = answered || waiting < interval ? "" : "; waiting for " + waiting + " s";
+      String at = text.isEmpty() ? "" : "; updated at " + seen.truncatedTo(ChronoUnit.SECONDS);
       return "every " + interval + " s, Ctrl-C ends" + at + asking;
     }
 

@@ -82,13 +82,13 @@ record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
 
   Step start(String why) {
     return Step.layer(layer.name(), "start", node)
-        .says("Take " + layer.address().address() + " here", why)
+        .says("Add floating IP " + layer.address().address(), why)
         .runs(
             Command.script(
                 """
                 systemctl reset-failed -- %1$s 2> /dev/null || true
                 %3$s || {
-                  echo 'another machine answers for %2$s, or the network is not up:' >&2
+                  echo 'another host answers for %2$s, or the network is not up:' >&2
                   journalctl --unit=%1$s --no-pager --lines=8 --output=cat >&2
                   exit 1
                 }"""

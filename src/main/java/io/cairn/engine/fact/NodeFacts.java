@@ -161,7 +161,7 @@ public final class NodeFacts {
   public Seen<String> file(String path) {
     Reply reply = replies.get(Probe.FILE + path);
     if (reply == null) {
-      return new Seen.Unknown<>(unanswered.getOrDefault(Probe.FILE + path, "not asked"));
+      return new Seen.Unknown<>(unanswered.getOrDefault(Probe.FILE + path, "not probed"));
     }
     return switch (reply.exit()) {
       case 0 -> new Seen.Present<>(reply.out());

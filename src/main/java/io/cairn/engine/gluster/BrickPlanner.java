@@ -101,7 +101,7 @@ record BrickPlanner(Layer.GlusterVolume layer, Context context, NodeName told, V
   private Step replace(BrickChange.Replace change) {
     return step(
             "replace-brick",
-            "Put %s in the place of %s".formatted(change.by(), change.old()),
+            "Use %s instead of %s".formatted(change.by(), change.old()),
             "as declared; the new brick is healed from its replicas")
         .mark(PlanSymbol.CHANGE)
         .guard(hasNothingAlone(change.old()))
@@ -121,10 +121,10 @@ record BrickPlanner(Layer.GlusterVolume layer, Context context, NodeName told, V
   // the entries listed for a brick are those that other bricks still need from it
   private Guard hasNothingAlone(String brick) {
     return Guard.that(
-        "the other replicas lack nothing that " + brick + " has",
+        "no heals are pending from " + brick,
         """
         lacking=$(gluster volume heal %s info | awk -v brick=%s '$1 == "Brick" { at = $2 } at == brick && /^Number of entries:/ { print $4 }')
-        case $lacking in 0 | -) ;; *) echo "they still lack ${lacking:-an unknown number} of its files"; exit 1 ;; esac"""
+        case $lacking in 0 | -) ;; *) echo "${lacking:-an unknown number} of its files still need healing"; exit 1 ;; esac"""
             .formatted(layer.volume(), Shell.quote(brick)));
   }
 

@@ -96,7 +96,7 @@ record Bricks(Layer.GlusterVolume volume, Cluster cluster) {
 
   Guard isEmpty() {
     return Guard.that(
-        directory() + " is empty, or not there",
+        directory() + " is empty, or does not exist",
         "[ -z \"$(ls -A -- %s 2> /dev/null)\" ]".formatted(Shell.quote(directory())));
   }
 

@@ -150,7 +150,7 @@ record ClientMount(Layer.GlusterMount layer, Context context) {
               .says("Prepare the mount of " + layer.mount(), "its unit is not as declared")
               .guard(
                   Guard.that(
-                      layer.mount() + " is an empty directory, or not there",
+                      layer.mount() + " is an empty directory, or does not exist",
                       "mountpoint --quiet -- %1$s || [ -z \"$(ls -A -- %1$s 2> /dev/null)\" ]"
                           .formatted(Shell.quote(layer.mount()))))
               .runs(

@@ -254,7 +254,7 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
         """
         found=$(gluster volume info %1$s 2> /dev/null | sed -n 's/^Brick[0-9]*: \\([^ ]*\\).*/\\1/p' | tr '\\n' ' ')
         [ -n "$found" ] || [ ! -d /var/lib/glusterd/vols/%1$s ] || { echo 'glusterd does not answer'; exit 1; }
-        [ -z "$found" ] || [ "$found" = %2$s ] || { echo "it has $found"; exit 1; }"""
+        [ -z "$found" ] || [ "$found" = %2$s ] || { echo "its bricks are $found"; exit 1; }"""
             .formatted(layer.volume(), Shell.quote(String.join(" ", bricks().all()) + " ")));
   }
 

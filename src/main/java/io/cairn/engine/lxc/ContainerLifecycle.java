@@ -155,7 +155,7 @@ record ContainerLifecycle(Layer.Lxc layer, NodeName node, Context context) {
                     waited=0
                     until @readState@; [ "$state" = RUNNING ] && { [ -z '@address@' ] || @listAddresses@ | grep --quiet --fixed-strings --line-regexp -- '@address@'; }; do
                       if [ $waited -ge 60 ] || systemctl --quiet is-failed -- @unit@; then
-                        echo "it is $state after $waited s; its log ends:" >&2
+                        echo "the container is $state after $waited s; its log ends:" >&2
                         journalctl --unit=@unit@ --no-pager --lines=15 --output=cat >&2
                         exit 1
                       fi

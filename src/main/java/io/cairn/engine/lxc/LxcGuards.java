@@ -48,13 +48,13 @@ final class LxcGuards {
     return Guard.that(
         layer.name() + " is not running",
         LxcShell.state(layer)
-            + "\n[ \"$state\" = STOPPED ] || [ \"$state\" = none ] || { echo \"it is $state\"; exit 1; }");
+            + "\n[ \"$state\" = STOPPED ] || [ \"$state\" = none ] || { echo \"the container is $state\"; exit 1; }");
   }
 
   static Guard isRunning(Layer.Lxc layer) {
     return Guard.that(
         layer.name() + " is running",
-        LxcShell.state(layer) + "\n[ \"$state\" = RUNNING ] || { echo \"it is $state\"; exit 1; }");
+        LxcShell.state(layer) + "\n[ \"$state\" = RUNNING ] || { echo \"the container is $state\"; exit 1; }");
   }
 
   static Guard hasAddress(Layer.Lxc layer, String address) {

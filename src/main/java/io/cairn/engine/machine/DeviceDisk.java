@@ -118,7 +118,7 @@ record DeviceDisk(Layer.Machine layer, NodeName node, DevicePath device, Context
             device + " is blank, or was being written by this step",
             Script.of(
                     """
-                    if @isWhole@; then echo 'it holds a disk with partitions'; exit 1; fi
+                    if @isWhole@; then echo 'the device holds a disk with partitions'; exit 1; fi
                     @wasBegun@ || {
                       @isBlank@
                       cmp --bytes=4096 @device@ /dev/zero

@@ -68,7 +68,7 @@ record Libvirt(Layer.Machine layer, Cluster cluster) implements Hypervisor {
         "no other VM has the name " + layer.name(),
         """
         id=$(virsh --connect=qemu:///system domuuid -- %s 2> /dev/null | head -n 1)
-        [ -z "$id" ] || [ "$id" = %s ] || { echo "its id is $id"; exit 1; }"""
+        [ -z "$id" ] || [ "$id" = %s ] || { echo "a VM of that name has the UUID $id"; exit 1; }"""
             .formatted(layer.name(), paths().id(cluster)));
   }
 

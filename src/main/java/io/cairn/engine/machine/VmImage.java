@@ -70,7 +70,7 @@ sealed interface VmImage {
       """
       told() { qemu-img info --output=json -- "$image" | sed -n "s/^    \\"$1\\": \\"*\\([a-z0-9]*\\).*/\\1/p"; }
       format=$(told format)
-      case $format in qcow2 | raw) ;; *) echo "$image is ${format:-nothing that qemu-img knows}, and neither qcow2 nor raw" >&2; exit 1 ;; esac
+      case $format in qcow2 | raw) ;; *) echo "$image is ${format:-of an unknown format}; expected qcow2 or raw" >&2; exit 1 ;; esac
       size=$(told virtual-size)""";
 
   /** "generic" has Debian's ordinary kernel, "genericcloud" its cloud kernel. */

@@ -122,7 +122,7 @@ record VmLifecycle(Layer.Machine layer, NodeName node, Context context) {
   }
 
   private static String tell() {
-    return "{ echo \"it is ${state:-not there}\"; exit 1; }";
+    return "{ echo \"the VM is ${state:-not running}\"; exit 1; }";
   }
 
   /** Stops the VM through its unit, and directly if it was started without the unit. */

@@ -67,7 +67,7 @@ final class VmRules {
   private static Finding writable(NodeName node, String path) {
     return Finding.warning(Code.KVM_WRITABLE_DIRECTORY)
         .at(Location.on(node, path))
-        .saw("others than root can write to it", "a directory that only root can write to")
+        .saw("writable by users other than root", "a directory that only root can write to")
         .because(
             "libvirt opens the disk as root, and a qcow2 file can refer to any file of the node.",
             "Give a service that needs this directory a file system of its own. Then:\n"

@@ -96,7 +96,7 @@ record Xen(Layer.Machine layer, Cluster cluster) implements Hypervisor {
     return Guard.that(
         "no other VM has the name " + layer.name(),
         """
-        [ ! -e %1$s ] || grep --quiet --fixed-strings %2$s %1$s || { echo 'there is another %1$s'; exit 1; }"""
+        [ ! -e %1$s ] || grep --quiet --fixed-strings %2$s %1$s || { echo '%1$s belongs to another VM'; exit 1; }"""
             .formatted(path(), paths().id(cluster)));
   }
 

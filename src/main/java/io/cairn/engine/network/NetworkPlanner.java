@@ -171,7 +171,7 @@ final class NetworkPlanner {
             while [ ! -s @result@ ] && [ -e @armed@ ] && [ "$seconds" -lt @seconds@ ]; do sleep 1; seconds=$((seconds + 1)); done
             result=$(cat @result@ 2> /dev/null) || result='stuck'
             if [ "$result" != 'done' ]; then
-              echo "the change: $result; the network goes back to what it was" >&2
+              echo "result of the change: $result; the network will be rolled back" >&2
               journalctl --quiet --no-pager --output cat --lines 20 --unit @unit@ >&2
               exit 1
             fi""")

@@ -95,7 +95,7 @@ final class NetworkRollback {
         state=$(systemctl show --property SubState --value -- %1$s)
         if [ "$state" != waiting ]; then
           rm -f -- %2$s
-          echo "the timer that would put the network back is $state: nothing was changed" >&2
+          echo "the rollback timer is $state: nothing was changed" >&2
           exit 1
         fi"""
         .formatted(TIMER, ARMED);

@@ -39,7 +39,7 @@ record KernelModules(
   static Seen<KernelModules> read(NodeFacts facts) {
     Optional<Reply> reply = facts.reply(NodeProbes.MODULES);
     if (reply.isEmpty() || !reply.get().ok()) {
-      return new Seen.Unknown<>(reply.map(Reply::err).orElse("not asked").strip());
+      return new Seen.Unknown<>(reply.map(Reply::err).orElse("not probed").strip());
     }
     List<Module> available = new ArrayList<>();
     List<String> missing = new ArrayList<>();

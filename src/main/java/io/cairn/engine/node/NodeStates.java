@@ -29,7 +29,7 @@ final class NodeStates {
               List.of(
                   Optional.ofNullable(AccessRules.unreachable(context).get(node))
                       .orElseGet(
-                          () -> AccessRules.unreachable(context.cluster(), node, "not asked")))));
+                          () -> AccessRules.unreachable(context.cluster(), node, "not probed")))));
     }
     return List.of(
         system(context, node, facts.get(), needs),

@@ -112,7 +112,7 @@ final class PackagePlanner {
         "every package is installed",
         """
         for package in %s; do
-          [ "$(dpkg-query -W -f '${db:Status-Status}' "$package")" = installed ] || { echo "$package is not"; exit 1; }
+          [ "$(dpkg-query -W -f '${db:Status-Status}' "$package")" = installed ] || { echo "$package is not installed"; exit 1; }
         done"""
             .formatted(Shell.join(List.copyOf(packages))));
   }

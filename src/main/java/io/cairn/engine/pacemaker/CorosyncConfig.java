@@ -41,7 +41,7 @@ record CorosyncConfig(Members members) {
         for other in %s; do
           took=$(ping -q -c 3 -i 0.2 -w 10 "$other" 2> /dev/null | sed -n 's/^rtt .* = \\([0-9]*\\).*/\\1/p')
           [ "${took:-0}" -le %d ] || {
-            echo "$other takes $took ms: the nodes would take each other for dead. %s"
+            echo "the round trip to $other takes $took ms: the nodes would declare each other dead. %s"
             exit 1
           }
         done"""

@@ -141,8 +141,8 @@ record Daemons(Members members, NodeName node, NodeFacts facts) {
     return """
         waited=0
         until crm_mon --one-shot --output-as=xml 2> /dev/null | grep '<node name="%s" .* online="true"' | grep -q ' pending="false"'; do
-          [ $waited -lt 180 ] || { echo 'it does not join the cluster again' >&2; exit 1; }
-          [ $((waited %% 10)) != 9 ] || progress 'waiting until it has joined the cluster again'
+          [ $waited -lt 180 ] || { echo 'the node did not rejoin the cluster' >&2; exit 1; }
+          [ $((waited %% 10)) != 9 ] || progress 'waiting for the node to rejoin the cluster'
           waited=$((waited + 1)); sleep 1
         done
         crm_resource --wait --timeout=60 > /dev/null 2>&1 || true"""

@@ -140,7 +140,7 @@ public record FenceDevice(NodeName node, int level, Fence fence) {
     return """
     said=$(timeout 90 %2$s --action=status 2>&1) || {
       case $said in
-        *'Status: OFF'*) echo "%3$s says that it has no power: is it that of another server?" ;;
+        *'Status: OFF'*) echo "%3$s reports that the power is off: does it belong to another server?" ;;
         *) echo "%3$s gives an unexpected answer (to change the password: cairn bmc %1$s): $said" ;;
       esac
       exit 1

@@ -57,7 +57,7 @@ record OutageRules(Context context, Members members, NodeName node, PacemakerFac
         .saw("the replica on " + survivor + " is stale", "a primary")
         .because(
             "%s continued without %s. If possible, bring that node back.".formatted(lost, survivor),
-            "If %1$s is lost for good, give up its later writes:\n  cairn failover %2$s %3$s --accept-data-loss %2$s"
+            "If %1$s is lost for good, discard its later writes:\n  cairn failover %2$s %3$s --accept-data-loss %2$s"
                 .formatted(lost, resource.name(), survivor));
   }
 

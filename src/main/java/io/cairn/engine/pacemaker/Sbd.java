@@ -21,7 +21,7 @@ record Sbd(Timing timing) {
           """
           systemctl --quiet is-active sbd.service ||
             ! grep -qsx active /sys/class/watchdog/watchdog0/state || {
-              echo 'it is in use: unset RuntimeWatchdogSec in /etc/systemd/system.conf, or stop the watchdog daemon'
+              echo 'the watchdog is in use: unset RuntimeWatchdogSec in /etc/systemd/system.conf, or stop the watchdog daemon'
               exit 1
             }""");
 

@@ -80,7 +80,7 @@ public final class BlankDevice {
         """
         found=$(wipefs --no-act --noheadings --output TYPE,LABEL,UUID -- %1$s)
         [ -z "$found" ] || { echo "found: $found"; exit 1; }
-        blkid --probe --output full -- %1$s > /dev/null || [ $? = 2 ] || { echo "blkid is not sure"; exit 1; }"""
+        blkid --probe --output full -- %1$s > /dev/null || [ $? = 2 ] || { echo "blkid failed, or found conflicting signatures"; exit 1; }"""
             .formatted(Shell.quote(device.text())));
   }
 

@@ -19,7 +19,7 @@ public record CreateIfMissing(String name, Guard there) {
         guards.stream().map(Guard::what).collect(Collectors.joining("; "))
             + "; or "
             + name
-            + " is there",
+            + " exists",
         condition() + " || {\n" + inSubshells(guards) + "\n}");
   }
 
@@ -34,7 +34,7 @@ public record CreateIfMissing(String name, Guard there) {
             + condition()
             + "; then progress '"
             + name
-            + " is there already'\nelse\n"
+            + " already exists'\nelse\n"
             + inSubshells(guards)
             + "\n"
             + commands.stream().map(Command::toShell).collect(Collectors.joining("\n"))

@@ -27,7 +27,7 @@ public record Guard(String what, Command test) {
   public static Guard hasDigest(String path, String sha256) {
     return that(
         path + " is unchanged since the survey",
-        "seen=$(sha256sum < %s | cut -d ' ' -f 1)\n[ \"$seen\" = %s ] || { echo 'it has changed since'; exit 1; }"
+        "seen=$(sha256sum < %s | cut -d ' ' -f 1)\n[ \"$seen\" = %s ] || { echo 'the file has changed'; exit 1; }"
             .formatted(Shell.quote(path), Shell.quote(sha256)));
   }
 

@@ -29,7 +29,7 @@ public record RootDirectory(String mount, String name) {
   /** Only root can write to the directory, or it does not exist yet. */
   public Guard guard() {
     return Guard.that(
-        path() + " is a directory that only root can write to, or is not there",
+        path() + " is a directory that only root can write to, or does not exist",
         "if [ -e %1$s ] || [ -L %1$s ]; then %2$s; fi".formatted(Shell.quote(path()), isRoots()));
   }
 

@@ -73,7 +73,7 @@ final class ImageStore {
           """
           Could not build the node image of %s (exit status %d). The last lines:
           %s
-          It needs %s and about %s in %s. What was begun is removed at the next attempt."""
+          It needs %s and about %s in %s. The unfinished image is removed at the next attempt."""
               .formatted(
                   image.release().word(),
                   result.status(),

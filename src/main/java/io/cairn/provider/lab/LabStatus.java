@@ -73,7 +73,7 @@ public record LabStatus(
       case DOWN -> "the lab is down\n";
       case UNFINISHED ->
           """
-          the lab %s is not finished: 'lab up' is at work on it, or was interrupted.
+          the lab %s is not finished: 'lab up' is still running, or was interrupted.
           Run 'lab up' again, or remove it with 'lab down'.
           """
               .formatted(lab);

@@ -70,7 +70,7 @@ record Client(String cloud) {
       String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (process.waitFor() != 0) {
         throw new CloudFailure(
-            "the cloud '%s' says: %s\nCommand: %s"
+            "a request to the cloud '%s' failed: %s\nCommand: %s"
                 .formatted(cloud, errors.join().strip(), String.join(" ", argv)));
       }
       return out;

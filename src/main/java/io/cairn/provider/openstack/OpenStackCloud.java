@@ -126,7 +126,7 @@ public final class OpenStackCloud {
         throw new CloudFailure(
             """
             %1$s is in the state %2$s. See why: %3$s show %1$s
-            If nothing on it is needed, have it made anew: %3$s delete %1$s, then cairn apply\
+            If its data is not needed, recreate it: %3$s delete %1$s, then cairn apply\
             """
                 .formatted(name, CloudFacts.text(row, "Status"), command));
       }
@@ -159,9 +159,9 @@ public final class OpenStackCloud {
     if (!lacking.isEmpty()) {
       throw new CloudFailure(
           """
-          the cloud '%s' does not let this project have that much:
+          this would exceed the project's quota in the cloud '%s':
             %s
-          Have the limits raised, or give back what nobody needs. Nothing was changed.\
+          Request a higher quota, or release unused resources. Nothing was changed.\
           """
               .formatted(cloud.cloud(), String.join("\n  ", lacking)));
     }

@@ -28,7 +28,7 @@ public final class PartialPlanText {
       return "";
     }
     List<String> sentences = new ArrayList<>();
-    sentences.add("Chosen: " + words(planned.selection()) + ".");
+    sentences.add("Selected: " + words(planned.selection()) + ".");
     List<Step> along = planned.part().along();
     if (!along.isEmpty()) {
       sentences.add("Included as dependencies: " + Plural.of(along.size(), "step") + list(along));

@@ -70,7 +70,7 @@ public final class PlanText {
           : all;
     }
     String nothing =
-        screen.paint(Color.GOOD, cluster.name() + ": nothing to do in the chosen part") + "\n";
+        screen.paint(Color.GOOD, cluster.name() + ": nothing to do in the selected part") + "\n";
     return (planned.plan().isEmpty() ? nothing : all) + PartialPlanText.of(planned, screen);
   }
 

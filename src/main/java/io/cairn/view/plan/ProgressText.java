@@ -85,7 +85,7 @@ public final class ProgressText {
     return now.toSeconds() == 0
         ? ""
         : Prose.keepStart(
-                "asking " + nodes + ", " + elapsed(now), screen.width() - 1, screen.glyphs())
+                "surveying " + nodes + ", " + elapsed(now), screen.width() - 1, screen.glyphs())
             + "\n";
   }
 

@@ -54,7 +54,7 @@ public final class StatusJson {
         }
       }
       case NodeSurvey.Unreachable(var why) -> json.put("why", why);
-      case null -> json.put("why", "was not asked");
+      case null -> json.put("why", "was not probed");
     }
     json.set(
         "aspects",

@@ -123,7 +123,7 @@ public final class StatusText {
               mark(Health.FAILED),
               Cell.of(node.text()),
               new Cell(Color.BAD, "does not answer: " + firstLine(why)));
-      case null -> List.of(mark(Health.UNKNOWN), Cell.of(node.text()), Cell.of("was not asked"));
+      case null -> List.of(mark(Health.UNKNOWN), Cell.of(node.text()), Cell.of("was not probed"));
     };
   }
 

@@ -29,7 +29,7 @@ final class FloatingIpRestoreTest {
   @Test
   void leavesItToAnotherHostThatHasIt(@TempDir Path root) throws IOException {
     FakePrograms node = node(root, "active").with("arping", "exit 1");
-    assertThat(start(node)).startsWith("another machine answers").endsWith("exit 1");
+    assertThat(start(node)).startsWith("another host answers").endsWith("exit 1");
     assertThat(node.calls()).noneMatch(call -> call.startsWith("ip "));
   }
 

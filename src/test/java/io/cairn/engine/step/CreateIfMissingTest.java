@@ -29,7 +29,7 @@ class CreateIfMissingTest {
 
   @Test
   void anExistingObjectNeedsNoGuard() {
-    assertThat(run("true", "false")).isEqualTo("vg is there already\n");
+    assertThat(run("true", "false")).isEqualTo("vg already exists\n");
   }
 
   private String run(String exists, String isBlank) {

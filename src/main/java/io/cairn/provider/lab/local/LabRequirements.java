@@ -50,7 +50,7 @@ public final class LabRequirements {
     boolean canInstall = LocalCommand.exists("apt-get") && (isRoot() || canSudo(progress));
     if (!canInstall) {
       throw new LabFailure(
-          "This computer lacks what the lab needs: %1$s.\nInstall it, on Debian and Ubuntu with:\n  sudo apt-get install --no-install-recommends %1$s"
+          "The lab needs packages that are not installed: %1$s.\nInstall them, on Debian and Ubuntu with:\n  sudo apt-get install --no-install-recommends %1$s"
               .formatted(String.join(" ", missing())));
     }
     try (FileLock _ =
@@ -78,7 +78,7 @@ public final class LabRequirements {
                 "--yes",
                 "--no-install-recommends"));
     install.addAll(packages);
-    asRoot(install).require("install what the lab needs");
+    asRoot(install).require("install the lab's packages");
   }
 
   /** sudo prompts on the controlling terminal, and fails if it needs a password without one. */
@@ -114,13 +114,13 @@ public final class LabRequirements {
 
   /** A plain user builds the image in a namespace, whose ids come from these files (subuid(5)). */
   private static void requireIds() {
-    String user = LocalCommand.of("id", "-un").require("find out who runs this").strip();
+    String user = LocalCommand.of("id", "-un").require("determine the current user").strip();
     for (Path file : List.of(Path.of("/etc/subuid"), Path.of("/etc/subgid"))) {
       if (!hasRange(file, user)) {
         throw new LabFailure(
             """
-            %s has no range of ids for %s, without which only root can build the node image.
-            Give one with:
+            %s has no subordinate ID range for %s; without one only root can build the node image.
+            Add one with:
               sudo usermod --add-subuids 100000-165535 --add-subgids 100000-165535 %s"""
                 .formatted(file, user, user));
       }
@@ -137,6 +137,6 @@ public final class LabRequirements {
   }
 
   private static boolean isRoot() {
-    return LocalCommand.of("id", "-u").require("find out who runs this").strip().equals("0");
+    return LocalCommand.of("id", "-u").require("determine the current user").strip().equals("0");
   }
 }

@@ -282,10 +282,10 @@ class StackedResourceInsertionTest {
     assertThat(plan.after("r3/put-in@near1")).contains("r0/promote@near1", "files/shrink@near1");
     assertThat(step(plan, "files/shrink@near1").guards())
         .singleElement()
-        .satisfies(guard -> assertThat(guard.what()).endsWith("; or r3 is there"));
+        .satisfies(guard -> assertThat(guard.what()).endsWith("; or r3 exists"));
     assertThat(step(plan, "r3/put-in@near1").guards())
         .singleElement()
-        .satisfies(guard -> assertThat(guard.what()).endsWith("; or r3 is there"));
+        .satisfies(guard -> assertThat(guard.what()).endsWith("; or r3 exists"));
   }
 
   /** A copy that comes from the far end has metadata without a history until it is whole. */
