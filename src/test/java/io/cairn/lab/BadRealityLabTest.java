@@ -71,7 +71,7 @@ class BadRealityLabTest {
         () ->
             reality.isRefused(
                 "error DISK-01: Disk not found right: /dev/disk/by-id/virtio-halves: no such device",
-                "error DRBD-10: Disk is not there r0 on right, /dev/disk/by-id/virtio-store: no block device of that name",
+                "error DRBD-10: Disk not found r0 on right, /dev/disk/by-id/virtio-store: no block device of that name",
                 "error FS-01: Disk not found right: /dev/disk/by-id/virtio-local: no such device",
                 "ls -l /dev/disk/by-id/"));
   }
@@ -119,7 +119,7 @@ class BadRealityLabTest {
     reality.isRefused(
         other,
         Reality.NODES,
-        "DRBD-15: Peers of different size r0: left: 327680 sectors, right: 196608 sectors");
+        "DRBD-15: Backing disks differ in size r0: left: 327680 sectors, right: 196608 sectors");
   }
 
   @Test
