@@ -55,7 +55,7 @@ public record ApplyCluster(Invocation invocation) {
       Apply.Outcome outcome = Apply.run(session.connection(), before, selection, approval);
       result = ApplyOutcomes.finish(outcome, invocation.source().text(), before, session);
     }
-    // the part that was left out may still use a volume or an address
+    // the unselected layers may still use a volume or an address
     if (result == Result.DONE && selection.isAll()) {
       cloud.ifPresent(CloudInstances::releaseUnused);
     }

@@ -14,10 +14,10 @@ import java.util.Optional;
 
 /** The declared backup repository, as the nodes of a session see it. */
 public record BackupRepository(Session session, Backup backup) {
-  /** The layers that have backups of their own, in words. */
+  /** A description of the layers that have backups of their own. */
   public static final String LAYER = "a file system, a VM, or a volume with no layer over it";
 
-  /** {@link UserException} where the file declares no backups. */
+  /** The session's repository; throws {@link UserException} if the file declares no backups. */
   static BackupRepository of(Session session) {
     return new BackupRepository(
         session,

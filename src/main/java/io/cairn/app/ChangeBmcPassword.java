@@ -48,7 +48,7 @@ public record ChangeBmcPassword(Invocation invocation, String node) {
     session.say("The password is accepted by " + device.words() + ", and all nodes have it now.");
   }
 
-  /** Logs in from the first other node that answers, and returns that node. */
+  /** Logs in to the fence device from the first other reachable node, and returns that node. */
   private static NodeName test(
       Session session, List<NodeName> members, FenceDevice device, String password) {
     String script = PacemakerOperations.tryPassword(device);

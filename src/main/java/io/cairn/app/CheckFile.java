@@ -30,7 +30,7 @@ public record CheckFile(ClusterFile file, List<Finding> findings) {
         .toList();
   }
 
-  /** Notes do not count. */
+  /** The result of the check; notes do not affect it. */
   public Result result() {
     Set<Finding.Severity> found = all().stream().map(Finding::severity).collect(Collectors.toSet());
     if (found.contains(Finding.Severity.ERROR)) {

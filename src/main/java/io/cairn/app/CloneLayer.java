@@ -32,7 +32,7 @@ public final class CloneLayer {
     this.address = address;
   }
 
-  /** Clones the layer as it is now, or as it was in that snapshot. */
+  /** Clones the layer from its current state, or from that snapshot. */
   public Result run(String layer, Optional<String> from) {
     Optional<SnapshotName> snapshot = from.map(ManageSnapshots::snapshotName);
     Result result =

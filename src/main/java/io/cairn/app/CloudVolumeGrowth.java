@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
  * @param disks in the order of the file, one on each node
  */
 record CloudVolumeGrowth(Invocation invocation, ClusterFile file, List<Disk> disks) {
-  /** One of them, with the size that the file says. */
+  /** A cloud volume with its declared size. */
   record Disk(NodeName node, String name, Size declared) {
     @Override
     public String toString() {
@@ -46,7 +46,7 @@ record CloudVolumeGrowth(Invocation invocation, ClusterFile file, List<Disk> dis
     disks = List.copyOf(disks);
   }
 
-  /** For the volumes below a layer; empty where it is on other disks. */
+  /** The growth of the volumes below a layer; empty if the layer is not on cloud volumes. */
   static Optional<CloudVolumeGrowth> below(Layer layer, ClusterFile file, Invocation invocation) {
     List<Disk> disks = new ArrayList<>();
     for (Node node : file.cluster().nodes().values()) {
@@ -85,18 +85,18 @@ record CloudVolumeGrowth(Invocation invocation, ClusterFile file, List<Disk> dis
         .toList();
   }
 
-  /** As in {@code www of web1, www of web2}. */
+  /** The disks' names, as in {@code www of web1, www of web2}. */
   private static String names(List<Disk> disks) {
     return disks.stream().map(Disk::toString).collect(Collectors.joining(", "));
   }
 
   /**
-   * Shows it or does it: in the file, in the cloud, on the nodes.
+   * Shows or applies the growth: in the file, in the cloud, and on the nodes.
    *
-   * @param larger the size that is wanted in the place of the present one
+   * @param larger computes the new size from the current one
    */
   Result run(UnaryOperator<Size> larger, ChangeMode mode, String command) {
-    // of several the smallest: so much is in use
+    // the smallest disk determines the usable size
     Size now = disks.stream().map(Disk::declared).min(Comparator.naturalOrder()).orElseThrow();
     Size wanted = larger.apply(now);
     if (wanted.compareTo(now) < 0) {
@@ -119,7 +119,7 @@ record CloudVolumeGrowth(Invocation invocation, ClusterFile file, List<Disk> dis
     }
   }
 
-  /** From the end of the file, so that the earlier positions stay valid. */
+  /** The edited file. Edits go from the end, so that earlier positions stay valid. */
   private String edited(Size wanted) {
     String text = invocation.source().text();
     for (Disk disk : disks.reversed()) {

@@ -9,7 +9,7 @@ import java.util.List;
 /** The answer to whether a stack can become active on another node. */
 public sealed interface Feasibility {
   /**
-   * It can, by that plan.
+   * A feasible operation, with its plan.
    *
    * @param grounds the evidence that the other nodes are dead; empty for a move
    */
@@ -20,13 +20,13 @@ public sealed interface Feasibility {
     }
   }
 
-  /** The stack is active there already. */
+  /** The stack is already active on that node. */
   record AlreadyThere(Cluster cluster, LayerName base, NodeName node) implements Feasibility {
     public String text() {
       return base + " is primary on " + node + " already; nothing was done.";
     }
   }
 
-  /** It cannot. */
+  /** A refusal, with its reason. */
   record Impossible(Cluster cluster, String why, String correction) implements Feasibility {}
 }

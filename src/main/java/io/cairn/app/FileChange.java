@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  *
  * @param verb the command's name; the old file is kept as {@code FILE.before-VERB}
  * @param isIgnored whether a plan leaves the edited value unapplied, which refuses the command
- * @param unchanged the message where the nodes match the new file already
+ * @param unchanged the message if the nodes match the new file already
  */
 record FileChange(
     Invocation invocation, String verb, Predicate<Planner.Result> isIgnored, String unchanged) {

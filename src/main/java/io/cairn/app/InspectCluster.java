@@ -21,7 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** {@code cairn status}, {@code survey}, and the live diagram and explanation: reading only. */
+/** {@code cairn status}, {@code survey}, and the live diagram and explanation; all read-only. */
 public record InspectCluster(Invocation invocation, SelectedNames names) {
   /** The status, once nodes that are booting have finished. */
   public Status status() {
@@ -31,7 +31,7 @@ public record InspectCluster(Invocation invocation, SelectedNames names) {
     }
   }
 
-  /** The status at this moment; nothing is reported, for a monitoring plugin has one line. */
+  /** The current status, without progress output: a monitoring plugin prints only one line. */
   public Status silentStatus() {
     ClusterFile file =
         switch (invocation.source().parsed()) {
@@ -56,7 +56,7 @@ public record InspectCluster(Invocation invocation, SelectedNames names) {
     return new Watch(invocation.watching(file), selection);
   }
 
-  /** A session that takes one status after the other. */
+  /** A session for repeated status queries. */
   public record Watch(Session session, Selection selection) implements AutoCloseable {
     public Status status() {
       return Status.of(session.connection().glance(), selection);

@@ -48,7 +48,7 @@ record LabEvents(
     }
   }
 
-  /** On both nodes, for a reboot ends it. */
+  /** Changes the blackhole route on both nodes, because a reboot removes it. */
   private void blackhole(String verb, SequenceEvent event) {
     blackhole(verb, event.node(), event.other());
     blackhole(verb, event.other(), event.node());
@@ -61,7 +61,7 @@ record LabEvents(
         .ifPresent(address -> site.tell(on, "ip route " + verb + " blackhole " + address, ""));
   }
 
-  /** A command may be refused, or fail in an outage: only what becomes of the service counts. */
+  /** Runs a command. It may be refused, or fail in an outage: only the service's state counts. */
   private void cairn(SequenceEvent event, String... words) {
     List<String> argv = new ArrayList<>(List.of(System.getProperty("cairn.launcher", "cairn")));
     argv.addAll(List.of(words));

@@ -126,7 +126,7 @@ public record MaintainNode(Invocation invocation, String name) {
     return session.survey();
   }
 
-  /** Sets or clears Pacemaker's standby attribute, where Pacemaker runs. */
+  /** Sets or clears Pacemaker's standby attribute, if Pacemaker is running. */
   private static boolean standby(Session session, NodeName node, boolean on) {
     Plan plan = Plan.of(PacemakerOperations.standby(node, on, session.survey()));
     return plan.isEmpty() || session.run(plan);

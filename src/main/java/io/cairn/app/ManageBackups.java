@@ -57,7 +57,7 @@ public record ManageBackups(Invocation invocation, Optional<String> layer) {
     }
   }
 
-  /** The node's script may be of a version that cannot back up a shared file system. */
+  /** Whether the node's script needs an update before it can back up a shared file system. */
   private static boolean awaitsApply(Layer layer, Context context) {
     return context.cluster().isShared(layer)
         && BackupOperations.hasFiles(layer)

@@ -19,7 +19,7 @@ import java.util.function.BiFunction;
 
 /** {@code cairn snapshot}: creates, lists, restores and deletes snapshots. */
 public record ManageSnapshots(Invocation invocation, boolean isDryRun) {
-  /** {@code space} is the first size of a thick snapshot; without it, that of its origin. */
+  /** Creates a snapshot; {@code space} is a thick one's initial size, by default its origin's. */
   public Result create(String layer, String name, Optional<String> space) {
     SnapshotCowSize size =
         space
@@ -37,7 +37,7 @@ public record ManageSnapshots(Invocation invocation, boolean isDryRun) {
     }
   }
 
-  /** {@code destroy} has the layer's name as consent, where the present data is lost. */
+  /** Restores a snapshot. If that loses the current data, {@code destroy} must name the layer. */
   public Result restore(String layer, String name, List<String> destroy) {
     return change(
         layer,

@@ -20,7 +20,7 @@ public record PlanCluster(Invocation invocation, SelectedNames names) {
   /**
    * A plan with the survey that it was made from.
    *
-   * @param planned refused where a finding is an error
+   * @param planned refused if a finding is an error
    */
   public record Planned(Cluster cluster, Observed observed, Planner.Result planned) {
     /** Ends the command if there is no plan. */

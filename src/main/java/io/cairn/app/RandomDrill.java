@@ -25,10 +25,11 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * {@code cairn drill --random}. It takes no lock on the nodes, for the commands that it draws do.
+ * {@code cairn drill --random}. It takes no lock on the nodes, because the commands that it runs
+ * do.
  */
 public record RandomDrill(Session session, Layer.Drbd resource, Layer.FileSystem data, Path file) {
-  /** {@code exit} ends the program after an interruption. */
+  /** Runs the sequences; {@code exit} ends the program after an interruption. */
   public static Result run(Invocation invocation, int count, long seed, Runnable exit) {
     if (!invocation.isLab()) {
       throw new UserException("--random cuts power and links, which works only in the lab: add --lab.");
@@ -101,7 +102,7 @@ public record RandomDrill(Session session, Layer.Drbd resource, Layer.FileSystem
     }
   }
 
-  /** In UTC, as the journals of the lab's nodes. */
+  /** Reports a line with the time in UTC, like the journals of the lab VMs. */
   private void say(String line) {
     session.say("  %tT %s".formatted(LocalTime.now(ZoneOffset.UTC), line));
   }

@@ -41,7 +41,10 @@ public record RenameLayer(Invocation invocation, String layer, String name) {
     }
   }
 
-  /** A second name before the first one is everywhere would leave a node with a forgotten one. */
+  /**
+   * Refuses while an earlier rename is unfinished: a node would keep a name that the file no longer
+   * mentions.
+   */
   private void mustHaveItsName(Layer renamed, ClusterFile file) {
     if (renamed.was().isEmpty()) {
       return;

@@ -83,7 +83,7 @@ public record ResizeLayer(Invocation invocation, String layer, String size, Chan
                         : "is directly on a disk, whose size is fixed."));
   }
 
-  /** The layer whose declared size decides that of this one; empty where that is a disk. */
+  /** The layer whose declared size determines the size of this one; empty if that is a disk. */
   private static Optional<Layer> sized(
       Layer layer, Cluster cluster, Function<LayerGuide, Resizing> direction) {
     return switch (direction.apply(AllEngines.build().of(layer).guide(layer, cluster))) {
@@ -117,7 +117,7 @@ public record ResizeLayer(Invocation invocation, String layer, String size, Chan
     }
   }
 
-  /** As in {@code pool is declared with 8 GiB}. */
+  /** The size in a sentence, as in {@code pool is declared with 8 GiB}. */
   private static String inWords(Layer sized, Size now) {
     return sized.name() + (sized.fixedSize().isPresent() ? " is declared with " : " has ") + now;
   }

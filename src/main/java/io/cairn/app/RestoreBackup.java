@@ -42,7 +42,7 @@ public record RestoreBackup(Invocation invocation, String id) {
     }
   }
 
-  /** {@code destroy} has the layer's name as consent, where its disk is overwritten. */
+  /** Restores in place. If a disk is overwritten, {@code destroy} must name the layer. */
   public Result inPlace(String name, List<String> destroy) {
     try (Session session = invocation.changing("cairn backup restore " + name)) {
       BackupRepository repository = BackupRepository.of(session);

@@ -66,7 +66,7 @@ public record RunDrills(Invocation invocation, Optional<String> node) {
     }
   }
 
-  /** The same survey, unless the cluster is not healthy. */
+  /** Returns the survey if the cluster is healthy; otherwise ends the command. */
   static Context healthy(Context context) {
     Verdict verdict = Verdict.of(Status.of(context));
     if (!verdict.isHealthy()) {

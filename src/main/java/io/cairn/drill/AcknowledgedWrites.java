@@ -13,26 +13,26 @@ import java.util.Set;
 /** The records that a file system acknowledged to a writing client as being on disk. */
 public record AcknowledgedWrites(LayerName layer, List<Answer> all) {
   /**
-   * One record.
+   * One acknowledged record.
    *
-   * @param from the node that said it
-   * @param at nanoseconds of a clock that only runs forward
+   * @param from the node that acknowledged it
+   * @param at nanoseconds of a monotonic clock
    */
   public record Answer(String record, NodeName from, long at) {}
 
-  /** The longest time in which nothing was answered. */
+  /** An interval without acknowledgements. */
   public record Silence(Answer before, Answer after) {
     public Duration length() {
       return Duration.ofNanos(after.at() - before.at());
     }
   }
 
-  /** Sorts. */
+  /** Sorts the acknowledgements by time. */
   public AcknowledgedWrites {
     all = all.stream().sorted(Comparator.comparingLong(Answer::at)).toList();
   }
 
-  /** Empty with fewer than two acknowledgements. */
+  /** The longest interval without acknowledgements; empty with fewer than two of them. */
   public Optional<Silence> silence() {
     Optional<Silence> longest = Optional.empty();
     for (int i = 1; i < all.size(); i++) {
@@ -44,7 +44,7 @@ public record AcknowledgedWrites(LayerName layer, List<Answer> all) {
     return longest;
   }
 
-  /** The records that were acknowledged and are not there. */
+  /** The records that were acknowledged but are missing. */
   public List<String> lost(Collection<String> kept) {
     Set<String> there = new HashSet<>(kept);
     return all.stream().map(Answer::record).filter(record -> !there.contains(record)).toList();
@@ -62,7 +62,7 @@ public record AcknowledgedWrites(LayerName layer, List<Answer> all) {
     return changes;
   }
 
-  /** Who answered last. */
+  /** The node that acknowledged the last record. */
   public Optional<NodeName> last() {
     return all.isEmpty() ? Optional.empty() : Optional.of(all.getLast().from());
   }

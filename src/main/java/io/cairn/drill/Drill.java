@@ -33,7 +33,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
     ANY_NODE
   }
 
-  /** Why it cannot be tried on this cluster. */
+  /** The reason why the drill cannot run on this cluster. */
   public Optional<String> impossible() {
     if (others().isEmpty()) {
       return Optional.of("nothing active on " + node + " has a replica on another node");
@@ -211,17 +211,17 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
     };
   }
 
-  /** How often the writes may change their node: there and back where the drill expects that. */
+  /** How often the writing node may change: twice if the drill expects a failover and a return. */
   int allowedChanges() {
     return failure == Failure.BROKEN || cluster.policy().failback() ? 2 : 1;
   }
 
-  /** The steps that begin it; each ends by itself. */
+  /** The steps that inject the fault; each fault ends automatically. */
   public List<Step> steps() {
     return new FaultInjection(this).steps();
   }
 
-  /** The file systems that are in use there, and can be on another node. */
+  /** The file systems that are active on the node, and can fail over. */
   public List<Layer.FileSystem> fileSystems() {
     return over()
         .filter(Layer.FileSystem.class::isInstance)
@@ -239,7 +239,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
             layer ->
                 switch (layer) {
                   case Layer.Guest _ -> true;
-                  // otherwise its own unit says whether it is started again
+                  // otherwise the service's own unit decides about restarts
                   case Layer.Service _ -> isAutomatic();
                   case Layer _ -> false;
                 })
@@ -301,7 +301,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
         .toList();
   }
 
-  /** How each service with a port and a floating IP is asked there, as a client would. */
+  /** A client for each service on the node that has a port and a floating IP. */
   public List<ServiceClient> serviceClients() {
     NodeName from =
         cluster.nodes().keySet().stream()

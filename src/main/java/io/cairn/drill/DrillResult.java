@@ -33,24 +33,24 @@ public record DrillResult(
   /**
    * A client that wrote to a file system.
    *
-   * @param kept the records that are there in the end; empty where they cannot be read
+   * @param kept the records that exist in the end; empty if they cannot be read
    */
   public record Client(AcknowledgedWrites answers, Optional<List<String>> kept) {
     public LayerName layer() {
       return answers.layer();
     }
 
-    /** How many records were said to be on the disk. */
+    /** The number of records that were acknowledged as being on disk. */
     public int acknowledged() {
       return answers.all().size();
     }
 
-    /** How many of them are not there. */
+    /** The number of acknowledged records that are missing. */
     public int lost() {
       return kept.map(there -> answers.lost(there).size()).orElse(0);
     }
 
-    /** The longest time in which nothing was answered. */
+    /** The longest interval without acknowledgements. */
     public Duration silence() {
       return answers.silence().map(AcknowledgedWrites.Silence::length).orElse(Duration.ZERO);
     }
@@ -59,7 +59,7 @@ public record DrillResult(
   /**
    * A service as its client saw it.
    *
-   * @param downtime the longest time without an answer; empty where the service did not answer that
+   * @param downtime the longest time without an answer; empty if the service did not answer that
    *     client even before the drill
    */
   public record Service(ServiceClient client, Optional<Duration> downtime) {}
@@ -109,7 +109,7 @@ public record DrillResult(
     return wrong;
   }
 
-  /** Whether all was as expected. */
+  /** Whether the outcome was as expected. */
   public boolean passed() {
     return wrong().isEmpty();
   }

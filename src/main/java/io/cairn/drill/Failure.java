@@ -35,7 +35,7 @@ public enum Failure {
     this.text = text;
   }
 
-  /** By its word, or its identifier. */
+  /** Looks a failure up by its {@link #word} or its {@link #id}. */
   public static Optional<Failure> named(String word) {
     return Arrays.stream(values())
         .filter(failure -> failure.word().equals(word) || failure.id().equals(word))

@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The scripts that cause the failure of a drill. Each undoes the failure on its own, whatever
- * becomes of Cairn.
+ * The scripts that cause the failure of a drill. Each undoes the failure on its own, even if Cairn
+ * dies.
  */
 record FaultInjection(Drill drill) {
-  /** Begins a moment after it was asked for, so that the step still gets its answer. */
+  /** Delays the fault briefly, so that the step's reply still arrives. */
   private static final String SOON = "sleep 1; ";
 
   List<Step> steps() {
@@ -75,7 +75,7 @@ record FaultInjection(Drill drill) {
     };
   }
 
-  /** Without a BMC nobody would power it on again: then it is reset. */
+  /** Powers the node off, or resets it if there is no BMC to power it on again. */
   private String powerOff(NodeName node) {
     boolean isPoweredOn = drill.isAutomatic() && !drill.fenceAddresses(node).isEmpty();
     return "echo " + (isPoweredOn ? "o" : "b") + " > /proc/sysrq-trigger";
@@ -85,7 +85,7 @@ record FaultInjection(Drill drill) {
     List<String> devices = drill.fenceAddresses(victim);
     List<Step> steps = new ArrayList<>();
     for (NodeName survivor : devices.isEmpty() ? List.<NodeName>of() : survivors) {
-      // after watchdog fencing, Pacemaker does not come back to the BMC
+      // after watchdog fencing, Pacemaker does not retry the BMC
       String powerOn = drill.hasWatchdog() ? "; stonith_admin --unfence " + victim : "";
       steps.add(
           step(survivor, "Block access to the BMC of " + victim, cut(devices) + powerOn));
@@ -94,7 +94,10 @@ record FaultInjection(Drill drill) {
     return steps;
   }
 
-  /** The drop-ins are in /run, and go once the active node is back and has taken over. */
+  /**
+   * Keeps the services from starting, by drop-ins in /run. They are removed once the active node is
+   * back and has taken over.
+   */
   private List<Step> broken() {
     String script =
         Script.resource(FaultInjection.class, "broken-start.sh")
@@ -111,12 +114,12 @@ record FaultInjection(Drill drill) {
             "sleep 15; " + powerOff(drill.node())));
   }
 
-  /** Prints the units that do the work of that one, or else itself. */
+  /** Shell that prints the members of an umbrella unit, or else the unit itself. */
   private static String workers(String unit) {
     return "%s | grep . || echo %s".formatted(MemberUnits.of(Shell.quote(unit)), Shell.quote(unit));
   }
 
-  // a link that goes down takes its routes along
+  // taking a link down deletes its routes
   private String nicDown() {
     List<String> nics =
         drill.floatingIps().stream().map(ip -> network(ip).device().text()).distinct().toList();
@@ -140,7 +143,7 @@ record FaultInjection(Drill drill) {
   }
 
   // fallocate(1) writes no data: nothing is replicated, and a thin pool does not fill.
-  // By noclobber it follows no link that the owner of the directory has put there.
+  // With noclobber it follows no symbolic link that the directory's owner has put there.
   private String fill() {
     Function<Layer.FileSystem, String> file =
         each -> Shell.quote(each.mount() + "/.cairn-drill-full");
@@ -176,7 +179,7 @@ record FaultInjection(Drill drill) {
     return begin + "; sleep " + drill.failure().lasts().toSeconds() + "; " + end;
   }
 
-  // packets to there vanish (ip-route(8)): without answers every connection is dead both ways
+  // blackhole routes (ip-route(8)): without replies, every connection fails in both directions
   private static String blocked(String verb, List<String> addresses) {
     return each(addresses, address -> "ip route " + verb + " blackhole " + Shell.quote(address));
   }

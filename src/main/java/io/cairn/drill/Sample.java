@@ -7,18 +7,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One look at a node. Cairn's resource agents are what a drill tests, so their verdict on the
- * replica is not asked for.
+ * One sample of a node's state. It does not use the resource agents' verdict on the replica,
+ * because they are under test.
  *
- * @param at nanoseconds of a clock that only runs forward
+ * @param at nanoseconds of a monotonic clock
  * @param boot differs after each boot
- * @param flags of "quorate", "member" (Pacemaker has started the node agent) and "bans" (its peer)
+ * @param flags any of "quorate", "member" (Pacemaker has started the node agent) and "bans" (its
+ *     peer)
  * @param state the resource's line of /proc/drbd, from "cs:" on
  */
 public record Sample(NodeName node, long at, String boot, String flags, String state) {
   private static final Pattern LINE = Pattern.compile("(\\S+) ([a-z,]+) (cs:.* ds:.*)");
 
-  /** Reports some samples as progress; none while the resource is down. */
+  /** Shell that reports several samples as progress; none while the resource is down. */
   public static String script(LayerName resource) {
     return """
         read -r boot < /proc/sys/kernel/random/boot_id
@@ -36,7 +37,7 @@ public record Sample(NodeName node, long at, String boot, String flags, String s
         .formatted(resource);
   }
 
-  /** Empty for any other line. */
+  /** Parses a line of {@link #script}; empty for any other line. */
   public static Optional<Sample> parse(NodeName node, long at, String line) {
     Matcher parts = LINE.matcher(line);
     return parts.matches()
@@ -64,12 +65,12 @@ public record Sample(NodeName node, long at, String boot, String flags, String s
     return state.contains(" ds:UpToDate/");
   }
 
-  /** DRBD's metadata say that the peer is the older one. */
+  /** Whether DRBD's metadata marks the peer's replica as the older one. */
   boolean knowsPeerIsOlder() {
     return state.contains(" ds:UpToDate/Outdated ") || state.contains(" ds:UpToDate/Inconsistent ");
   }
 
-  /** It writes without its peer, or has banned the peer in order to. */
+  /** Whether the node writes without its peer, or has banned the peer in order to do so. */
   boolean goesOnAlone() {
     return !isConnected() && (flags.contains("bans") || (isPrimary() && knowsPeerIsOlder()));
   }

@@ -8,25 +8,25 @@ import java.util.Optional;
 /**
  * The samples collected so far from the two nodes of a resource.
  *
- * @param all in the order of their times
+ * @param all in chronological order
  */
 public record Samples(List<Sample> all) {
-  /** A node that has not been heard of for longer is off, or boots. */
+  /** A node without a sample for longer than this is off or booting. */
   private static final long RECENT = Duration.ofSeconds(10).toNanos();
 
-  /** Samples in a row that outlast a monitor interval of the node agent. */
+  /** The number of consecutive samples that outlasts a monitor interval of the node agent. */
   private static final int SETTLED = 5;
 
   public Samples {
     all = List.copyOf(all);
   }
 
-  /** Empty for a node that does not answer, or has its resource down. */
+  /** The node's current sample; empty if it does not answer, or has its resource down. */
   public Optional<Sample> present(NodeName node, long now) {
     return of(node).reversed().stream().findFirst().filter(sample -> now - sample.at() < RECENT);
   }
 
-  /** Since the node's last sample. */
+  /** The time since the node's last sample. */
   public Duration silence(NodeName node, long now) {
     return Duration.ofNanos(now - of(node).getLast().at());
   }
@@ -42,7 +42,9 @@ public record Samples(List<Sample> all) {
         .isPresent();
   }
 
-  /** Whether the peer has gone on alone, or a resync has begun, since the two were equal. */
+  /**
+   * Whether the peer has continued alone, or a resync has begun, since the replicas were in sync.
+   */
   public boolean isStale(NodeName node) {
     long since = settledInSync(of(node)).map(Sample::at).orElse(Long.MIN_VALUE);
     return all.stream()
@@ -54,7 +56,9 @@ public record Samples(List<Sample> all) {
                     : sample.goesOnAlone());
   }
 
-  /** Only a member would have heard of a ban. */
+  /**
+   * Whether the node was in sync as a cluster member; only a member would have learned of a ban.
+   */
   private boolean wasInSyncAsMember(Sample latest) {
     List<Sample> membership =
         of(latest.node()).reversed().stream()

@@ -28,11 +28,11 @@ public record Sequence(long seed, List<SequenceEvent> events) {
     events = List.copyOf(events);
   }
 
-  /** The machines, by their parts when the sequence begins. */
+  /** The nodes, by their roles when the sequence begins. */
   public record Machines(NodeName active, NodeName standby, Optional<NodeName> witness) {}
 
   /**
-   * The same seed gives the same events.
+   * Draws a sequence; the same seed gives the same events.
    *
    * @param random draws a number below its argument, from that seed
    */
@@ -53,7 +53,7 @@ public record Sequence(long seed, List<SequenceEvent> events) {
     return new Sequence(seed, events);
   }
 
-  /** Two sequences that must not be left to chance. */
+  /** The fixed opening events for two of every 15 seeds: scenarios that must always be covered. */
   private static List<SequenceEvent> opening(long seed, Machines machines) {
     NodeName active = machines.active();
     NodeName standby = machines.standby();
@@ -75,7 +75,7 @@ public record Sequence(long seed, List<SequenceEvent> events) {
     };
   }
 
-  /** The events that undo what these have left broken. */
+  /** The repairs for the outages that these events leave. */
   static List<SequenceEvent> repairs(List<SequenceEvent> events) {
     List<SequenceEvent> open = new ArrayList<>();
     for (SequenceEvent event : events) {

@@ -8,8 +8,8 @@ import java.util.Optional;
  * One outage, repair or command of a {@link Sequence}.
  *
  * @param other the far end of a link; otherwise the node itself
- * @param overlap after which the next event follows, whatever the cluster is doing then; empty
- *     where the cluster is given time to recover
+ * @param overlap the delay until the next event, whatever the cluster's state; empty if the cluster
+ *     is given time to recover
  */
 public record SequenceEvent(Kind kind, NodeName node, NodeName other, Optional<Duration> overlap) {
   /** The kind of event; the texts take the node and the other node. */
@@ -35,7 +35,7 @@ public record SequenceEvent(Kind kind, NodeName node, NodeName other, Optional<D
     }
   }
 
-  /** One after which the cluster is given time. */
+  /** An event after which the cluster is given time to recover. */
   public static SequenceEvent of(Kind kind, NodeName node) {
     return between(kind, node, node);
   }
@@ -48,7 +48,7 @@ public record SequenceEvent(Kind kind, NodeName node, NodeName other, Optional<D
     return new SequenceEvent(kind, node, other, Optional.of(Duration.ofSeconds(seconds)));
   }
 
-  /** In a few words. */
+  /** A short description. */
   public String text() {
     return kind.text.formatted(node, other);
   }

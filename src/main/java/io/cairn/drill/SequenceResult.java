@@ -7,11 +7,11 @@ import java.util.Optional;
 /**
  * The result of a sequence.
  *
- * @param stoppedFor why it was not followed to a healthy cluster
+ * @param stoppedFor why the sequence ended before the cluster was healthy
  */
 public record SequenceResult(
     Sequence sequence, DrillResult.Client client, Samples samples, Optional<String> stoppedFor) {
-  /** In sentences; none when it passed. */
+  /** The violations, in sentences; none if the sequence passed. */
   public List<String> wrong() {
     List<String> wrong = new ArrayList<>(stoppedFor.stream().toList());
     if (samples.hadTwoPrimaries()) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A client that asks a service through its floating IP during a drill.
+ * A client that queries a service through its floating IP during a drill.
  *
  * @param from where the client runs
  * @param test shell that succeeds when the service answers
@@ -36,7 +36,7 @@ public record ServiceClient(LayerName service, IpAddress address, NodeName from,
                     .map(test -> new ServiceClient(service.name(), address, from, test)));
   }
 
-  /** Asks some times, and reports each answer as progress. */
+  /** Shell that queries the service several times, and reports each answer as progress. */
   public String script() {
     return """
         for n in 1 2 3 4 5; do

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * leaves nothing to do.
  */
 public final class Apply {
-  /** How many plans it runs one after the other, before it leaves the rest to the operator. */
+  /** The maximum number of consecutive plans; any remaining steps are left to the operator. */
   private static final int ROUNDS = 4;
 
   private Apply() {}
@@ -56,7 +56,7 @@ public final class Apply {
   /** The source of approval for plans. */
   @FunctionalInterface
   public interface Approver {
-    /** Whether this may be done. */
+    /** Whether this plan may run. */
     boolean approves(Planner.Result planned);
 
     /**
@@ -68,12 +68,14 @@ public final class Apply {
     }
   }
 
-  /** Surveys, plans, asks for approval, runs, and proves. */
+  /** Surveys, plans, asks for approval, runs, and verifies. */
   public static Outcome run(ClusterConnection site, Context observed, Approver approver) {
     return run(site, observed, Selection.ALL, approver);
   }
 
-  /** The same for a part: only that is run, and only that must be as declared afterwards. */
+  /**
+   * Applies a selected part: only its steps run, and only that part must match the file afterwards.
+   */
   public static Outcome run(
       ClusterConnection site, Context observed, Selection selection, Approver approver) {
     Planner.Result planned = Planner.plan(observed, selection);

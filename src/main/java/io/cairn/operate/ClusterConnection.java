@@ -60,25 +60,25 @@ public final class ClusterConnection {
     /** The journal that records every command. */
     Journal journal();
 
-    /** The nodes are about to be asked, all at once. */
+    /** A survey of these nodes begins, in parallel. */
     default void asks(String nodes) {}
 
-    /** One of them still boots, and is waited for until these units have started. */
+    /** A node is still booting; the survey waits until these units have started. */
     default void awaitsBoot(NodeName node, List<String> units) {}
 
-    /** They answered, or did not in time. */
+    /** All nodes have answered or timed out. */
     default void answered() {}
 
     /** A plan is about to run. */
     void begins(Plan plan);
 
-    /** Something happened in it. */
+    /** An event occurred in the running plan. */
     void saw(RunEvent event);
 
-    /** The plan that began is over, well or not. */
+    /** The running plan has ended, successfully or not. */
     default void ends() {}
 
-    /** Whether the operator wants it to end cleanly. */
+    /** Whether the operator has requested a clean stop. */
     boolean isStopped();
   }
 
@@ -148,7 +148,7 @@ public final class ClusterConnection {
 
   private Context survey(
       Set<LayerName> mayDestroy, Deadlines deadlines, Function<Surveyor, Observed> look) {
-    // the wall clock is needed here alone: to compare the nodes' clocks with ours
+    // the only use of the wall clock: to compare the nodes' clocks with ours
     Surveyor surveyor = new Surveyor(engines, Clock.systemUTC(), deadlines);
     watcher.asks(hosts.keySet().stream().map(NodeName::text).collect(Collectors.joining(", ")));
     try {
@@ -192,12 +192,12 @@ public final class ClusterConnection {
     }
   }
 
-  /** Asks one node something that only reads; empty where it did not answer. */
+  /** Runs a read-only script on one node; empty if the node did not answer. */
   public Optional<Reply> ask(NodeName node, String script) {
     return ask(node, host -> host.run(script, "", _ -> {}));
   }
 
-  /** The same with a deadline of two minutes. */
+  /** Runs a probe on one node, with a deadline of two minutes. */
   public Optional<Reply> ask(NodeName node, Probe probe) {
     return ask(node, host -> host.query(probe.script(), Duration.ofMinutes(2), _ -> {}));
   }
@@ -218,15 +218,15 @@ public final class ClusterConnection {
   }
 
   /**
-   * Tells one node a secret, which is shown and recorded nowhere.
+   * Sends one node a secret, which is never shown or recorded.
    *
-   * @param script takes it from its standard input
+   * @param script reads the secret from its standard input
    */
   public ScriptOutcome tell(NodeName node, String script, String secret) {
     return Optional.ofNullable(hosts.get(node)).orElseThrow().run(script, secret, _ -> {});
   }
 
-  /** Whether the operator wants it to end. */
+  /** Whether the operator has requested a stop. */
   public boolean isStopped() {
     return watcher.isStopped();
   }

@@ -20,7 +20,7 @@ final class DrillClient implements AutoCloseable {
   /**
    * Returns after a first request.
    *
-   * @param host a connection of its own; it closes it
+   * @param host a dedicated connection, which the client closes
    */
   DrillClient(ServiceClient client, Host host) {
     this.client = client;

@@ -11,8 +11,10 @@ final class DrillPoller implements AutoCloseable {
   private volatile boolean isOver;
 
   /**
-   * @param host a connection of its own; it closes it
-   * @param script by the number of the round
+   * Starts the loop.
+   *
+   * @param host a dedicated connection, which the poller closes
+   * @param script the script for each round number
    * @param progress takes each line that the script reports
    */
   DrillPoller(Host host, IntFunction<String> script, Consumer<String> progress) {
@@ -31,7 +33,7 @@ final class DrillPoller implements AutoCloseable {
     }
   }
 
-  /** The round that runs goes on to its end. */
+  /** Stops the loop after its current round. */
   @Override
   public void close() {
     isOver = true;

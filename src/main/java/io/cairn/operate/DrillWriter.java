@@ -26,8 +26,11 @@ final class DrillWriter implements AutoCloseable {
   private final List<DrillPoller> pollers;
 
   /**
-   * @param hosts connections of its own, one to each node that may have it; it closes them
-   * @param pause after each record
+   * Starts writing.
+   *
+   * @param hosts dedicated connections, one to each node that may mount the file system; the writer
+   *     closes them
+   * @param pause the delay after each record
    */
   DrillWriter(Layer.FileSystem on, List<Host> hosts, Duration pause) {
     this.on = on;

@@ -27,17 +27,17 @@ import java.util.function.Predicate;
  * The runner of failure drills: it injects a fault, and observes the cluster's reaction.
  *
  * @param clients further connections, for clients that write meanwhile
- * @param isHealthy whether all is as declared
+ * @param isHealthy whether the cluster is healthy
  */
 public record Drills(
     ClusterConnection site, Function<NodeName, Host> clients, Predicate<Context> isHealthy) {
   /** A server with much memory takes some minutes to boot. */
   private static final Duration LIMIT = Duration.ofMinutes(15);
 
-  /** For the clients to be answered, and an earlier command's maintenance mode to end. */
+  /** The time for the clients' first answers, and for an earlier maintenance mode to end. */
   private static final Duration SOON = Duration.ofMinutes(5);
 
-  /** Between two surveys: without a pause they would slow down what they are to watch. */
+  /** The pause between surveys, which would otherwise slow down the recovery that they observe. */
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
   /** The result; empty if no client could write beforehand, or the fault could not be injected. */

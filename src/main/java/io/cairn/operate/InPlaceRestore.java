@@ -42,7 +42,7 @@ public final class InPlaceRestore {
      * @param change the swap, which stops services
      */
     record Possible(Plan fetch, Plan change) implements Prospect {
-      /** Both, to be shown. */
+      /** Both plans combined, for display. */
       public Plan whole() {
         return fetch.then(change);
       }
@@ -109,7 +109,9 @@ public final class InPlaceRestore {
         .or(() -> Optional.of(new Prospect.Possible(Plan.of(fetches), change())));
   }
 
-  /** Where each node has data of its own, the backup of one is no replacement for another's. */
+  /**
+   * The nodes to restore on. If each has its own data, one node's backup never replaces another's.
+   */
   private List<NodeName> nodes(Layer layer, String id) {
     List<NodeName> active = BackupOperations.activeOn(layer, context);
     if (active.size() < 2 || id.equals("latest")) {

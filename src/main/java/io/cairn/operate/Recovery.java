@@ -63,7 +63,7 @@ public final class Recovery {
     return Plan.of(steps);
   }
 
-  /** The evidence of a split brain; empty where there is none. */
+  /** The evidence of a split brain; empty if there is none. */
   public static Optional<SplitBrain> splitBrain(Context context, Layer.Drbd resource) {
     return DRBD.splitBrain(resource, context);
   }

@@ -62,7 +62,7 @@ public record ResourceRelocation(Layer.Drbd resource, NodeName from, NodeName to
         .toList();
   }
 
-  /** Stops everything top down where it is, then starts it bottom up where it goes. */
+  /** Stops the layers top down on the source node, then starts them bottom up on the target. */
   static Plan walk(Context context, List<ResourceRelocation> shifts) {
     Plan plan = Plan.EMPTY;
     for (ResourceRelocation shift : shifts) {

@@ -60,7 +60,7 @@ record ResourceTakeover(Layer.Drbd resource, NodeName to, List<NodeName> rivals,
     if (!pair.contains(to)) {
       return new ResourceTakeover(resource, to, rivals, Peer.DEAD);
     }
-    // the other node of the pair cannot have it without the lower resource
+    // the pair's other node cannot be primary without the lower resource
     rivals.removeAll(pair);
     boolean consents =
         rivals.stream()
@@ -90,7 +90,7 @@ record ResourceTakeover(Layer.Drbd resource, NodeName to, List<NodeName> rivals,
     return peer == Peer.DEAD ? DRBD.unfitAlone(resource, to, context) : Optional.empty();
   }
 
-  /** Whether it is known that a rival went on without this replica. */
+  /** Whether it is known that a rival continued without this replica. */
   boolean isStale(Context context) {
     return peer == Peer.DEAD
         && (DRBD.isOutdated(resource, to, context)

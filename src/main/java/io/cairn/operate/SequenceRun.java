@@ -24,10 +24,10 @@ import java.util.function.Predicate;
 
 /** The run of one fault sequence, which observes one DRBD resource throughout. */
 public final class SequenceRun implements AutoCloseable {
-  /** For an outage to take effect. */
+  /** The time for an outage to take effect. */
   private static final Duration EFFECT = Duration.ofSeconds(20);
 
-  /** For a replica without proof to be promoted by mistake. */
+  /** The time to watch for the wrong promotion of a replica that is not known to be current. */
   private static final Duration IDLE = Duration.ofSeconds(45);
 
   /** Longer than a BMC takes from "off" to "on". */
@@ -135,7 +135,7 @@ public final class SequenceRun implements AutoCloseable {
   private enum Outage {
     /** A node has quorum and a current replica. */
     UNEXCUSED,
-    /** A node that has power does not answer yet. */
+    /** A powered-on node does not answer yet. */
     BOOT,
     /** No node may serve. */
     EXCUSED
@@ -190,7 +190,9 @@ public final class SequenceRun implements AutoCloseable {
     return powered.stream().allMatch(this::isPresent) ? Outage.EXCUSED : Outage.BOOT;
   }
 
-  /** A fenced node stays off if its peer dies before powering it on: then a person does that. */
+  /**
+   * Powers a fenced node on, as an operator would: it stays off if its peer dies before doing so.
+   */
   private void keepPowered(NodeName node) {
     if (samples().silence(node, System.nanoTime()).compareTo(LEFT_OFF) > 0) {
       setting.cause().accept(SequenceEvent.of(SequenceEvent.Kind.POWER_ON, node));
@@ -215,7 +217,7 @@ public final class SequenceRun implements AutoCloseable {
     return samples().present(node, System.nanoTime()).isPresent();
   }
 
-  /** The services are asked on their own node: any other one may be off, or cut off from it. */
+  /** Queries the services on their own node: any other node may be off, or cut off from it. */
   private boolean isServed() {
     if (!writer.isAnswered()) {
       return false;

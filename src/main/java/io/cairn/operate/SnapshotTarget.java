@@ -43,7 +43,7 @@ sealed interface SnapshotTarget {
   /** No target: the layer cannot be snapshotted. */
   record Nothing(String why, String correction) implements SnapshotTarget {}
 
-  /** Finds it for any layer. */
+  /** The snapshot target of a layer. */
   static SnapshotTarget of(Layer layer, Context context) {
     Cluster cluster = context.cluster();
     return switch (layer) {

@@ -148,10 +148,10 @@ public final class Snapshots {
   }
 
   /**
-   * Copies a container, running or not, to a new one that is not started: it is to be declared in
-   * the cluster file, and {@code apply} does the rest.
+   * Clones a container, running or not, without starting the clone. The user then declares the
+   * clone in the cluster file, and {@code apply} does the rest.
    *
-   * @param from the snapshot to copy; empty for what is there now
+   * @param from the snapshot to clone; empty for the current state
    */
   public Answer clone(ContainerClone wanted, Optional<SnapshotName> from) {
     return taken(wanted.name())
@@ -159,9 +159,10 @@ public final class Snapshots {
   }
 
   /**
-   * Copies a file system on a thin volume to a new one on a new thin volume beside it, likewise.
+   * Clones a file system on a thin volume to a new thin volume in the same pool. The user then
+   * declares the clone in the cluster file.
    *
-   * @param volume the name of that volume
+   * @param volume the name of the new volume
    */
   public Answer clone(
       Layer.FileSystem layer,

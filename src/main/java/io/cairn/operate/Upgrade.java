@@ -19,11 +19,10 @@ import java.util.stream.Stream;
 
 /** The package upgrade of one node, including its reboot. */
 public record Upgrade(ClusterConnection site, NodeName node) {
-  /** A large server needs ten minutes to boot, and longer to catch up. */
+  /** A large server needs ten minutes to boot, and longer to resync. */
   private static final Duration LIMIT = Duration.ofMinutes(60);
 
-  // (apt-get(8): what needs new packages is upgraded too, as each new kernel does; nothing is
-  // removed)
+  // apt-get(8): also upgrades packages with new dependencies, such as the kernel; removes nothing
   private static final List<String> UPGRADE =
       Stream.concat(
               Stream.of(AptCommands.apt("upgrade")),
@@ -69,7 +68,7 @@ public record Upgrade(ClusterConnection site, NodeName node) {
                     !said.contains("old")));
   }
 
-  /** The plan that installs them. */
+  /** The plan that installs the upgrades. */
   public Plan packages() {
     Context context = site.survey();
     List<Step> before =
@@ -92,12 +91,12 @@ public record Upgrade(ClusterConnection site, NodeName node) {
                 Command.script("PATH=" + AptCommands.WRAPPERS + ":$PATH"),
                 Command.script(AptCommands.REPAIR),
                 Command.script(Shell.join(UPGRADE)),
-                // as after an installation: what the packages' own scripts wrote
+                // as after an installation: flushes the files that the packages' scripts wrote
                 Command.exec("sync"))
             .build());
   }
 
-  /** The plan that reboots it; it ends before the node does. */
+  /** The plan that reboots the node; it ends before the node goes down. */
   public Plan reboot() {
     return one(
         Step.node("node", "reboot", node)

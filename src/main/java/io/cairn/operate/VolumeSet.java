@@ -140,7 +140,7 @@ record VolumeSet(SnapshotTarget.Volumes volumes, Context context) {
     return new Answer.Possible(plan, letGo, Optional.empty());
   }
 
-  /** On every node that the volumes can move to. */
+  /** Enables the automatic extension of snapshots, on every node that the volumes can move to. */
   private List<Step> letGrow(SnapshotCowSize cowSize) {
     return each().stream()
         .filter(volume -> volume.isToGrow(cowSize))
@@ -150,7 +150,10 @@ record VolumeSet(SnapshotTarget.Volumes volumes, Context context) {
         .toList();
   }
 
-  /** A group that does not move is never deactivated. */
+  /**
+   * Refuses if a layer over the volumes cannot be stopped: a group that does not move is never
+   * deactivated.
+   */
   Optional<Answer> cannotStop() {
     return over().stream()
         .filter(Layer.VolumeGroup.class::isInstance)
@@ -189,7 +192,10 @@ record VolumeSet(SnapshotTarget.Volumes volumes, Context context) {
             .anyMatch(name::equals);
   }
 
-  /** If it is missing, its replica counts as restored: see {@link #isBack}. */
+  /**
+   * Refuses to delete a snapshot that an unfinished restore needs. Without the snapshot, its
+   * replica would count as restored: see {@link #isBack}.
+   */
   Optional<Answer> neededToGoBack(SnapshotName name) {
     return volumes.resources().stream()
         .filter(

@@ -42,7 +42,7 @@ public final class CloudInstances {
     this.cloud = cloud;
   }
 
-  /** Asks the cloud; empty where the file names no provider. */
+  /** Queries the cloud; empty if the file names no provider. */
   public static Optional<CloudInstances> of(ClusterSource source, Frontend frontend) {
     return provided(source)
         .flatMap(
@@ -61,8 +61,8 @@ public final class CloudInstances {
   }
 
   /**
-   * How they are reached, by what the cloud says or, while it does not answer, last said; {@link
-   * UserException} where one is not there yet.
+   * The instances as the cloud reports them, or from the cache while its API is down. Throws {@link
+   * UserException} if an instance does not exist yet.
    */
   public static Map<NodeName, ProvisionedNode> known(ClusterSource source, Frontend frontend) {
     try {
@@ -92,9 +92,9 @@ public final class CloudInstances {
   }
 
   /**
-   * Shows what is missing in the cloud.
+   * Shows the pending changes in the cloud.
    *
-   * @return whether the nodes are all there, so that they can be planned, too
+   * @return whether all instances exist, so that the nodes can be planned too
    */
   public boolean show(boolean commands) {
     List<OpenStackCloud.Task> tasks = cloud.missing();
@@ -123,14 +123,14 @@ public final class CloudInstances {
             (layer, address) -> frontend.reporter().say(layer + " has the public IP " + address + "."));
   }
 
-  /** The same for programs. */
+  /** The pending changes in the cloud, for JSON output. */
   public List<PlanJson.CloudTask> tasks() {
     return cloud.missing().stream()
         .map(task -> new PlanJson.CloudTask(task.mark(), task.says(), task.command()))
         .toList();
   }
 
-  /** Whether there is a node to be made first; if not, the nodes can be planned. */
+  /** Whether an instance must be created before the nodes can be planned. */
   public boolean isIncomplete() {
     if (cloud.absent().isEmpty()) {
       source.setProvisioned(all());
@@ -139,7 +139,7 @@ public final class CloudInstances {
     return true;
   }
 
-  /** Whether anything is to be done in the cloud itself. */
+  /** Whether there are pending changes in the cloud. */
   public boolean isToBeChanged() {
     return !cloud.missing().isEmpty();
   }
@@ -160,9 +160,9 @@ public final class CloudInstances {
   }
 
   /**
-   * Makes what is missing, after a yes to it, and waits until the new machines let Cairn in.
+   * Creates the missing resources after approval, and waits until the new instances accept logins.
    *
-   * @param approved done before anything is
+   * @param approved runs before the first change
    */
   public void create(boolean yes, Runnable approved) {
     if (cloud.missing().isEmpty()) {
@@ -190,7 +190,7 @@ public final class CloudInstances {
     }
   }
 
-  /** The cloud says that a disk is larger before the machine's kernel hears of it. */
+  /** Waits until the instance's kernel sees the new disk sizes, which the cloud reports earlier. */
   private void awaitDisks(NodeName node, ProvisionedNode machine) {
     SshTarget target = SshTarget.parse(machine.login()).orElseThrow();
     cluster
@@ -219,7 +219,7 @@ public final class CloudInstances {
         .formatted(Shell.quote(disk.text()), size.bytes());
   }
 
-  /** Waits for those that nobody has logged in to, whichever command has begun them. */
+  /** Waits for the first login to each new instance, even if an earlier command requested it. */
   private void greet(Map<NodeName, ProvisionedNode> made) {
     PendingFirstLogins first = new PendingFirstLogins(cluster);
     for (NodeName node : first.read()) {
@@ -255,7 +255,7 @@ public final class CloudInstances {
         .greet(cluster.provider().orElseThrow().verifiesHostKeys(), NewInstance.LONGEST_SILENCE);
   }
 
-  /** Whether the command ends well within that time. */
+  /** Whether the command succeeds within that time. */
   private static boolean comesTrue(List<String> command, Duration longest) {
     long end = System.nanoTime() + longest.toNanos();
     while (!LocalSsh.run(command).ok()) {

@@ -74,7 +74,7 @@ final class CloudInventoryCache {
         : Optional.empty();
   }
 
-  /** Empty where nothing was kept. */
+  /** The cached answer; empty if there is none. */
   Optional<Map<NodeName, ProvisionedNode>> read() {
     try {
       Map<NodeName, ProvisionedNode> made = new LinkedHashMap<>();

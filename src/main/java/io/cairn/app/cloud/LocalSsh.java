@@ -28,10 +28,12 @@ record LocalSsh(List<String> client, SshTarget target) {
     this(List.of("ssh"), target);
   }
 
-  /** How a program has ended, with both of its streams. */
+  /** A program's result, with its stdout and stderr. */
   record Result(boolean ok, String output) {}
 
-  /** The command that runs that shell there, with that StrictHostKeyChecking (ssh_config(5)). */
+  /**
+   * The command that runs a script on the host, with that StrictHostKeyChecking (ssh_config(5)).
+   */
   List<String> login(String checking, String shell) {
     List<String> login = new ArrayList<>(client);
     login.addAll(List.of("-o", "BatchMode=yes", "-o", "ConnectTimeout=10"));
@@ -40,7 +42,7 @@ record LocalSsh(List<String> client, SshTarget target) {
     return login;
   }
 
-  /** Leaves these as the only keys that known_hosts has for the host. */
+  /** Replaces all of the host's keys in known_hosts. */
   void replaceKeys(List<HostKey> keys) {
     Entry entry = entry();
     run(List.of("ssh-keygen", "-R", entry.name(), "-f", entry.file().toString()));
@@ -62,7 +64,7 @@ record LocalSsh(List<String> client, SshTarget target) {
     }
   }
 
-  /** Of the key that known_hosts has for the host. */
+  /** The fingerprint of the host's key in known_hosts. */
   String fingerprint() {
     Entry entry = entry();
     return run(List.of("ssh-keygen", "-l", "-F", entry.name(), "-f", entry.file().toString()))
@@ -73,10 +75,10 @@ record LocalSsh(List<String> client, SshTarget target) {
         .orElse("it is not in " + entry.file());
   }
 
-  /** Where, and under which name, ssh looks the host up. */
+  /** The known_hosts file, and the host's name in it. */
   private record Entry(Path file, String name) {}
 
-  /** By the configuration as ssh(1) -G prints it; the name as in sshd(8), "SSH_KNOWN_HOSTS". */
+  /** The entry according to ssh(1) -G; the name's format is in sshd(8), "SSH_KNOWN_HOSTS". */
   private Entry entry() {
     List<String> argv = new ArrayList<>(client);
     argv.addAll(List.of("-G", "--", target.toString()));
@@ -90,7 +92,7 @@ record LocalSsh(List<String> client, SshTarget target) {
             .orElse(port.equals("22") ? host : "[" + host + "]:" + port));
   }
 
-  /** Its first value. */
+  /** The first value of a setting. */
   private static Optional<String> setting(String config, String name) {
     return config
         .lines()
@@ -124,7 +126,7 @@ record LocalSsh(List<String> client, SshTarget target) {
     }
   }
 
-  /** Between two attempts. */
+  /** Waits between two attempts. */
   static void pause() {
     try {
       Thread.sleep(Duration.ofSeconds(3));

@@ -11,24 +11,24 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The first login to an instance. Its host keys are taken from its console log; the key that its
- * address had before is another instance's.
+ * The first login to an instance. Its host keys are taken from its console log; an earlier key for
+ * its address belongs to another instance.
  *
- * @param console throws {@link CloudFailure} where the cloud does not show it
+ * @param console throws {@link CloudFailure} if the cloud does not provide the log
  */
 record NewInstance(NodeName node, LocalSsh ssh, Supplier<ConsoleLog> console, Reporter reporter) {
   private static final Duration LONGEST_BOOT = Duration.ofMinutes(10);
 
-  /** The time that cloud-init has to show up on the console at all. */
+  /** How long to wait for cloud-init's first console output. */
   static final Duration LONGEST_SILENCE = Duration.ofMinutes(2);
 
-  /** A call of the API may fail once; a cloud without console logs fails each. */
+  /** An API call may fail once; in a cloud without console logs, every call fails. */
   private static final int ATTEMPTS = 2;
 
   /**
    * Waits until Cairn can log in, and leaves the host key in known_hosts.
    *
-   * @param mustVerify whether it is refused where the console log has no keys
+   * @param mustVerify whether to refuse the instance if the console log has no keys
    */
   void greet(boolean mustVerify, Duration longestSilence) {
     List<HostKey> keys = keys(mustVerify ? LONGEST_BOOT : longestSilence);

@@ -138,7 +138,7 @@ public final class ClusterSource {
     }
   }
 
-  /** YAML files end in both; which one is meant, only the user knows. */
+  /** The path with the other extension, .yaml or .yml; only the user knows which file is meant. */
   private Path otherEnding() {
     String name = file.toString();
     return Path.of(
@@ -175,7 +175,7 @@ public final class ClusterSource {
     }
   }
 
-  /** The same for a generated text, which must parse. */
+  /** Like {@link #create}, for a generated text, which must parse. */
   public void createChecked(String text) {
     accepted(ClusterFile.parse(file.toString(), text));
     create(text);
@@ -200,8 +200,8 @@ public final class ClusterSource {
   }
 
   /**
-   * The journal: beside the cluster file, or in the user's state directory where the file's
-   * directory is read-only, as that of the installed examples is.
+   * The journal: beside the cluster file, or in the user's state directory if the file's directory
+   * is read-only, like that of the installed examples.
    */
   public FileJournal journal() {
     return new FileJournal(journal(file.toAbsolutePath()), Clock.systemUTC());

@@ -15,7 +15,7 @@ public final class Examples {
 
   private Examples() {}
 
-  /** The text of one. */
+  /** The text of the named example. */
   public static Optional<String> text(String name) {
     if (!List.of(NAMES.split("\\|")).contains(name)) {
       return Optional.empty();

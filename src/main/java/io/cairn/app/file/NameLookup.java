@@ -31,7 +31,7 @@ public final class NameLookup {
         .map(cluster.layers()::get);
   }
 
-  /** A name for a layer that is to be. */
+  /** Parses the name of a new layer. */
   public static LayerName newLayer(String name) {
     if (!LayerName.isValid(name)) {
       throw new UserException("'" + name + "' is not a layer's name: " + LayerName.RULE + ".");

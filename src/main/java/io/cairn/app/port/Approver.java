@@ -1,13 +1,13 @@
 package io.cairn.app.port;
 
-/** The operator, as the one who confirms plans. */
+/** The operator's confirmation of plans. */
 public interface Approver {
-  /** Whether somebody can answer. */
+  /** Whether an operator can answer prompts. */
   boolean isInteractive();
 
-  /** Whether somebody is also waiting for the result, as nobody is for a background job. */
+  /** Whether an operator is also waiting for the result; false for a background job. */
   boolean isAttended();
 
-  /** Whether the answer is exactly that word; {@link UserException} where nobody can answer. */
+  /** Whether the answer is exactly that word; throws {@link UserException} if not interactive. */
   boolean confirm(String question, String word);
 }

@@ -3,9 +3,9 @@ package io.cairn.app.port;
 import io.cairn.operate.ClusterConnection;
 import io.cairn.run.Journal;
 
-/** The follower of one session's surveys and runs; also the source of a request to stop. */
+/** The listener for one session's surveys and runs; also the source of a request to stop. */
 public interface ProgressListener extends ClusterConnection.Watcher, Pausable, AutoCloseable {
-  /** The creator of one listener for each session. */
+  /** A factory of one listener for each session. */
   @FunctionalInterface
   interface Factory {
     /**
@@ -16,7 +16,7 @@ public interface ProgressListener extends ClusterConnection.Watcher, Pausable, A
     ProgressListener open(Journal journal, boolean isSilent);
   }
 
-  /** Makes an interruption the normal end, after that action. */
+  /** Makes an interruption run that action and exit normally. */
   void onInterruption(Runnable action);
 
   @Override

@@ -12,12 +12,12 @@ public final class UserException extends RuntimeException {
     super(message, cause);
   }
 
-  /** The operator said no. */
+  /** The error for a plan that the operator declined. */
   public static UserException notApproved() {
     return new UserException("not approved; nothing was changed.");
   }
 
-  /** A request that cannot be met, with the way out. */
+  /** A request that cannot be met, with the correction. */
   public static UserException refused(String why, String correction) {
     return new UserException(why + "\n" + correction + "\nNothing was changed.");
   }

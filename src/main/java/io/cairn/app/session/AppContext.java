@@ -20,7 +20,7 @@ import java.util.function.Function;
  * @param keyring the sudo passwords that the transport asks for
  */
 public record AppContext(Engines engines, Transport transport, SudoKeyring keyring) {
-  /** With a transport that needs no password. */
+  /** A context whose transport needs no password. */
   public AppContext(Engines engines, Transport transport) {
     this(engines, transport, new SudoKeyring(_ -> Optional.empty()));
   }

@@ -15,18 +15,18 @@ public sealed interface Approval {
   record NotNeeded() implements Approval {}
 
   /**
-   * A yes to the plan.
+   * A confirmation of the plan.
    *
-   * @param given on the command line already
+   * @param given whether the command line already confirms it
    */
   record Asked(boolean given) implements Approval {}
 
   /**
-   * A yes to the plan; where the plan loses data, the name of the layer or cluster instead, which
-   * {@code --yes} never implies.
+   * A confirmation of the plan. If the plan loses data, the name of the layer or cluster is
+   * required instead, which {@code --yes} never implies.
    *
    * @param name the name that must be given
-   * @param given whether the yes was given in advance
+   * @param given whether the plan was confirmed in advance
    * @param destroy the names that were given in advance
    */
   record Named(String name, boolean given, List<String> destroy) implements Approval {
@@ -36,15 +36,15 @@ public sealed interface Approval {
   }
 
   /**
-   * For a command that only interrupts a service: a yes from the operator who waits for it. An
-   * unattended command goes on, since scripts rely on that.
+   * The approval for a command that only interrupts a service: an attending operator must confirm.
+   * An unattended command continues, since scripts rely on that.
    */
   static Approval ofInterruption(Plan plan, boolean given, boolean attended) {
     boolean interrupts = plan.steps().stream().anyMatch(step -> step.effect() != Effect.SAFE);
     return interrupts && attended && !given ? new Asked(false) : new NotNeeded();
   }
 
-  /** Whether the command line has the yes, or none is needed. */
+  /** Whether the command line has the confirmation, or none is needed. */
   default boolean isGiven() {
     return switch (this) {
       case NotNeeded _ -> true;
@@ -53,7 +53,7 @@ public sealed interface Approval {
     };
   }
 
-  /** Shows the plan and asks, as far as needed; {@link UserException} where it is not approved. */
+  /** Shows the plan and asks, if needed; throws {@link UserException} if it is not approved. */
   default void obtain(Plan plan, Runnable show, Approver approver) {
     boolean losesData = plan.steps().stream().anyMatch(step -> step.effect() == Effect.DESTRUCTIVE);
     if (losesData && this instanceof Named named) {

@@ -20,7 +20,7 @@ import java.util.function.Function;
 public record FenceCredentials(Session session, Context before, Apply.Approver approver)
     implements Apply.Approver {
 
-  /** The lab knows the password of its BMCs; for all others the operator is asked. */
+  /** The source of passwords: the lab for its own BMCs, otherwise the operator. */
   public static Function<FenceDevice, String> source(Session session) {
     Invocation invocation = session.invocation();
     return invocation.isLab()
@@ -28,7 +28,7 @@ public record FenceCredentials(Session session, Context before, Apply.Approver a
         : new Asked(invocation.frontend(), new HashMap<>())::of;
   }
 
-  /** Stores it on every reachable node, then fails for the others. */
+  /** Stores the password on every reachable node, then fails if any node was unreachable. */
   public static void give(Session session, FenceDevice device, String password) {
     List<String> without = new ArrayList<>();
     for (NodeName node : PacemakerOperations.members(session.cluster())) {

@@ -4,7 +4,7 @@ import io.cairn.operate.Apply;
 import io.cairn.plan.Planner;
 import java.util.function.Predicate;
 
-/** Shows each plan of an apply, and asks for a yes to it. */
+/** Shows each plan of an apply, and asks for confirmation. */
 public record InteractiveApprover(Session session) implements Apply.Approver {
   @Override
   public boolean approves(Planner.Result planned) {

@@ -64,12 +64,12 @@ public record Invocation(
     return Lab.ofUser(cluster.name(), line -> reporter().progress("lab: " + line));
   }
 
-  /** Whether the operator has said yes, in advance or by typing that word. */
+  /** Whether the operator has confirmed, in advance or by typing that word. */
   boolean agrees(String question, String word) {
     return yes || frontend.approver().confirm(question, word);
   }
 
-  /** The same for a plan that has just been shown. */
+  /** Whether the operator confirms the plan that has just been shown. */
   public boolean agrees() {
     return agrees(Approval.QUESTION, "yes");
   }

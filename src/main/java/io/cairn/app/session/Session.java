@@ -22,7 +22,7 @@ import io.cairn.view.status.Status;
 import java.util.Collection;
 import java.util.List;
 
-/** Open connections to the nodes of a cluster, for the length of one use case. */
+/** Open connections to the nodes of a cluster, for the duration of one use case. */
 public final class Session implements AutoCloseable {
   private final Invocation invocation;
   private final AppContext.Connector connector;
@@ -64,7 +64,7 @@ public final class Session implements AutoCloseable {
     return connector.to(cluster().node(node), new NodeLock.Reading());
   }
 
-  /** Makes an interruption the normal end, after that action. */
+  /** Makes an interruption run that action and exit normally. */
   public void onInterruption(Runnable action) {
     progress.onInterruption(action);
   }
@@ -79,13 +79,13 @@ public final class Session implements AutoCloseable {
     return complete(connection.survey());
   }
 
-  /** The same survey, unless a probe did not answer. */
+  /** Returns the survey if every probe answered; otherwise ends the command. */
   public Context complete(Context context) {
     refuse(new UnansweredProbes(context).findings());
     return context;
   }
 
-  /** A fresh survey for an emergency command: only the DRBD resources of these have to be known. */
+  /** A fresh survey for an emergency command: only these layers' DRBD resources must be known. */
   public Context emergencySurvey(Collection<? extends Layer> layers) {
     Context context = connection.quickSurvey();
     refuse(
@@ -138,7 +138,7 @@ public final class Session implements AutoCloseable {
     return isComplete(connection.run(plan));
   }
 
-  /** Runs the plan, and says that line if every step succeeded. */
+  /** Runs the plan, and prints that line if every step succeeded. */
   public Result run(Plan plan, String success) {
     if (!run(plan)) {
       return Result.FAILED;

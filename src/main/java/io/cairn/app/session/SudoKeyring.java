@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The passwords for sudo(8), asked for at the terminal and kept until the command ends, in memory
- * alone. One answer is tried on all nodes; where it is wrong, that node's is asked for.
+ * The passwords for sudo(8), asked for at the terminal and kept only in memory until the command
+ * ends. The first password is tried on all nodes; a node that rejects it gets its own prompt.
  */
 final class SudoKeyring implements SudoPasswords {
   private final Function<String, Optional<Password>> person;
@@ -21,9 +21,9 @@ final class SudoKeyring implements SudoPasswords {
   private boolean declined;
 
   /**
-   * An empty one.
+   * An empty keyring.
    *
-   * @param person asks somebody this; empty where there is nobody, or no answer
+   * @param person prompts the operator; returns empty if there is no operator or no answer
    */
   SudoKeyring(Function<String, Optional<Password>> person) {
     this.person = person;
@@ -34,7 +34,7 @@ final class SudoKeyring implements SudoPasswords {
     animated = drawing;
   }
 
-  // one at a time: who waits here meanwhile finds the answer that the first one got
+  // synchronized: a thread that waits here reuses the password that the first one obtained
   @Override
   public synchronized Optional<Password> answer(Question question) {
     Optional<Password> known =

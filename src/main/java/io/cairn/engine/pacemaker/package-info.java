@@ -11,7 +11,7 @@
  * /usr/lib/ocf/resource.d/cairn/stack             starts, stops and monitors one resource's stack
  * /usr/sbin/fence_cairn                           decides when a node is fenced
  * /usr/local/lib/cairn/fence-peer.sh              run by DRBD when the replicas lose each other
- * /usr/local/lib/cairn/pacemaker.sh               sets maintenance mode while Cairn changes something
+ * /usr/local/lib/cairn/pacemaker.sh               sets maintenance mode during changes
  * /var/lib/cairn/pacemaker/decides                exists while Pacemaker manages the resources
  * /var/lib/cairn/pacemaker/behind/RESOURCE        the peer whose replica this node has banned
  * /var/lib/cairn/pacemaker/board-NODE             the password of that node's BMC, 0600
