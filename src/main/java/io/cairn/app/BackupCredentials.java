@@ -50,7 +50,8 @@ public record BackupCredentials(Invocation invocation) {
       }
       String key = invocation.frontend().secretLine("Access key of the bucket, as ID:SECRET: ");
       if (!key.strip().matches("[^:\\s]+:\\S+")) {
-        throw new UserException("that is not an access key: expected ID:SECRET. Nothing was changed.");
+        throw new UserException(
+            "that is not an access key: expected ID:SECRET. Nothing was changed.");
       }
       repository.tell(BackupOperations.BUCKET, key);
     }

@@ -32,7 +32,8 @@ public record RandomDrill(Session session, Layer.Drbd resource, Layer.FileSystem
   /** Runs the sequences; {@code exit} ends the program after an interruption. */
   public static Result run(Invocation invocation, int count, long seed, Runnable exit) {
     if (!invocation.isLab()) {
-      throw new UserException("--random cuts power and links, which works only in the lab: add --lab.");
+      throw new UserException(
+          "--random cuts power and links, which works only in the lab: add --lab.");
     }
     try (Session session = invocation.watching(invocation.parse())) {
       session.onInterruption(

@@ -31,7 +31,8 @@ public record ResolveSplitBrain(
   public Result run() {
     try (Session session = invocation.changing("cairn resolve " + layer)) {
       if (!(session.layer(layer) instanceof Layer.Drbd resource)) {
-        throw new UserException(layer + " is not a DRBD resource; only these can have a split brain.");
+        throw new UserException(
+            layer + " is not a DRBD resource; only these can have a split brain.");
       }
       Context context = session.emergencySurvey(List.of(resource));
       SplitBrain split =

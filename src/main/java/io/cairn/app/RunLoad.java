@@ -41,7 +41,8 @@ public record RunLoad(
         Load.time(time)
             .orElseThrow(
                 () ->
-                    new UserException("'" + time + "' is not a duration: 30s, 5m or 1h, a day at most."));
+                    new UserException(
+                        "'" + time + "' is not a duration: 30s, 5m or 1h, a day at most."));
     try (Session session = invocation.reading()) {
       Layer on = session.layer(layer);
       Context context = session.survey();

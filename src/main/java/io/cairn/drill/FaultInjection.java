@@ -87,8 +87,7 @@ record FaultInjection(Drill drill) {
     for (NodeName survivor : devices.isEmpty() ? List.<NodeName>of() : survivors) {
       // after watchdog fencing, Pacemaker does not retry the BMC
       String powerOn = drill.hasWatchdog() ? "; stonith_admin --unfence " + victim : "";
-      steps.add(
-          step(survivor, "Block access to the BMC of " + victim, cut(devices) + powerOn));
+      steps.add(step(survivor, "Block access to the BMC of " + victim, cut(devices) + powerOn));
     }
     steps.add(step(victim, "Cut the power of " + victim, "sleep 5; " + powerOff(victim)));
     return steps;

@@ -24,7 +24,6 @@ public sealed interface Shrinking {
   /** The answer for a layer that can never shrink. */
   static Shrinking unsupported(Layer layer) {
     return new Refused(
-        layer.name() + " is backed by the volume, and cannot shrink.",
-        "Declare the current size.");
+        layer.name() + " is backed by the volume, and cannot shrink.", "Declare the current size.");
   }
 }

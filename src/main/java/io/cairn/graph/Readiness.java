@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The readiness check of a service, container or VM: the keys {@code ready} and
- * {@code ready-timeout}.
+ * The readiness check of a service, container or VM: the keys {@code ready} and {@code
+ * ready-timeout}.
  *
  * @param text a port number, a URL or a shell command
  * @param timeout how long the check may fail before the layer counts as failed

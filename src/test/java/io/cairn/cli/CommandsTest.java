@@ -69,7 +69,8 @@ class CommandsTest {
     Said said = desk.cairn("apply", "--yes", "--target", "store1");
     assertThat(said.exit()).as(said.err()).isZero();
     assertThat(said.out())
-        .contains("a new survey finds nothing left to do in the selected part. Left out: 12 steps: ");
+        .contains(
+            "a new survey finds nothing left to do in the selected part. Left out: 12 steps: ");
     assertThat(desk.marks("node1")).contains("store1.active").doesNotContain("mysql", "r1", "web");
     assertThat(desk.marks("node2")).containsExactly("r0", "store1", "tools");
     Said again = desk.cairn("apply", "--yes", "--target", "store1");

@@ -79,7 +79,8 @@ class CloudFailuresLabTest {
       if (said.contains(last)) {
         return said;
       }
-      assertThat(said).contains("cairn: a request to the cloud 'shop' failed: the line to the cloud broke");
+      assertThat(said)
+          .contains("cairn: a request to the cloud 'shop' failed: the line to the cloud broke");
     }
     throw new AssertionError("it never said " + last);
   }

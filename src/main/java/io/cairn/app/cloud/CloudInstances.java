@@ -120,7 +120,8 @@ public final class CloudInstances {
     cloud
         .outside()
         .forEach(
-            (layer, address) -> frontend.reporter().say(layer + " has the public IP " + address + "."));
+            (layer, address) ->
+                frontend.reporter().say(layer + " has the public IP " + address + "."));
   }
 
   /** The pending changes in the cloud, for JSON output. */

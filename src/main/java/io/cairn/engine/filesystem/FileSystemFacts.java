@@ -111,8 +111,7 @@ record FileSystemFacts(NodeFacts node, Map<String, DeviceSignature> contents) {
         .map(BlockDevices.Device::path)
         .map(
             kernelPath ->
-                contents.getOrDefault(
-                    kernelPath, new DeviceSignature.Unknown("not probed")));
+                contents.getOrDefault(kernelPath, new DeviceSignature.Unknown("not probed")));
   }
 
   /**

@@ -54,7 +54,8 @@ final class LxcGuards {
   static Guard isRunning(Layer.Lxc layer) {
     return Guard.that(
         layer.name() + " is running",
-        LxcShell.state(layer) + "\n[ \"$state\" = RUNNING ] || { echo \"the container is $state\"; exit 1; }");
+        LxcShell.state(layer)
+            + "\n[ \"$state\" = RUNNING ] || { echo \"the container is $state\"; exit 1; }");
   }
 
   static Guard hasAddress(Layer.Lxc layer, String address) {

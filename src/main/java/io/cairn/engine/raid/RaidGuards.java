@@ -45,7 +45,8 @@ record RaidGuards(RaidView view) {
   Guard isAbsent() {
     return Guard.that(
         "array " + view.fullName() + " does not exist",
-        "[ ! -e %1$s ] || { echo \"already exists as $(readlink -f %1$s)\"; exit 1; }".formatted(device()));
+        "[ ! -e %1$s ] || { echo \"already exists as $(readlink -f %1$s)\"; exit 1; }"
+            .formatted(device()));
   }
 
   /** The creation was started and never finished, so no layer can be using the array. */

@@ -8,9 +8,9 @@ public record Extents(long count) implements Comparable<Extents> {
   public static final Extents NONE = new Extents(0);
 
   /**
-   * The offset of a physical volume's first extent, after LVM's metadata (lvm.conf(5),
-   * {@code devices/default_data_alignment}). On a striped array it is rounded up to a multiple of
-   * the stripe width ({@code devices/md_chunk_alignment}).
+   * The offset of a physical volume's first extent, after LVM's metadata (lvm.conf(5), {@code
+   * devices/default_data_alignment}). On a striped array it is rounded up to a multiple of the
+   * stripe width ({@code devices/md_chunk_alignment}).
    */
   public static final Size DATA_START = Size.mebibytes(1);
 

@@ -72,10 +72,10 @@ enum Acceleration {
   }
 
   /**
-   * Whether the CPU has the flag that KVM needs to run an unmodified kernel: {@code vmx} or
-   * {@code svm} (proc_cpuinfo(5)). Without it {@code /dev/kvm} may still exist, provided by a
-   * software hypervisor for specially built guests. There the probe passes, but Debian's kernel
-   * then stops with a KVM internal error.
+   * Whether the CPU has the flag that KVM needs to run an unmodified kernel: {@code vmx} or {@code
+   * svm} (proc_cpuinfo(5)). Without it {@code /dev/kvm} may still exist, provided by a software
+   * hypervisor for specially built guests. There the probe passes, but Debian's kernel then stops
+   * with a KVM internal error.
    *
    * @param cpuinfo the content of {@code /proc/cpuinfo}
    */
