@@ -1,5 +1,6 @@
 package io.cairn.proposal;
 
+import io.cairn.graph.Manual;
 import io.cairn.graph.unit.Size;
 import java.util.List;
 import java.util.Optional;
@@ -56,8 +57,8 @@ public final class Proposal {
             server ->
                 """
                 %s has no free disk: its disks are in use or not blank (see above).
-                To wipe a disk and lose its data, run on that server: wipefs --all DISK"""
-                    .formatted(server.name()));
+                If these servers already are a cluster: cairn adopt. Otherwise see %s."""
+                    .formatted(server.name(), Manual.DISK_WITH_DATA));
   }
 
   /** The text of the cluster file. */

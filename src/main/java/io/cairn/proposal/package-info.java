@@ -1,4 +1,4 @@
-/** The proposal of a first cluster file, from surveyed servers or a Heartbeat configuration. */
+/** The proposal of a first cluster file, for plain servers or for a hand-built cluster. */
 @NullMarked
 package io.cairn.proposal;
 

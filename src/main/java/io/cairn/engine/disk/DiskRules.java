@@ -112,13 +112,7 @@ final class DiskRules {
                 "a blank disk, or only the partitions " + names(view))
             .because(
                 "Cairn does not destroy data that it did not create.",
-                "If this is the right disk and its data is no longer needed, on "
-                    + view.node()
-                    + ":\n  wipefs --all "
-                    + view.foreign().stream().map(p -> p.path() + " ").collect(Collectors.joining())
-                    + view.path()
-                    + "\n  "
-                    + BlankDevice.advice(view.path())));
+                BlankDevice.advice(view.node(), view.path())));
   }
 
   private static String inWords(Device device) {

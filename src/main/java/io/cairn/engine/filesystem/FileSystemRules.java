@@ -215,14 +215,7 @@ final class FileSystemRules {
                 + Manual.WITHOUT_THIRD_COPY
                 + ".\n"
             : "";
-    return before
-        + "If this is the right device and its data is no longer needed, on "
-        + node
-        + ":\n  wipefs --all "
-        + over(device, facts).stream().map(d -> d.path() + " ").collect(Collectors.joining())
-        + device
-        + "\n  "
-        + BlankDevice.advice(device);
+    return before + BlankDevice.advice(node, device);
   }
 
   private static boolean isMounted(DevicePath device, FileSystemFacts facts) {
@@ -230,10 +223,6 @@ final class FileSystemRules {
     return facts.node().mounts().all().stream()
         .anyMatch(
             mount -> facts.source(mount).filter(d -> found.equals(Optional.of(d))).isPresent());
-  }
-
-  private static List<Device> over(DevicePath device, FileSystemFacts facts) {
-    return facts.node().blocks().at(device).map(facts.node().blocks()::over).orElse(List.of());
   }
 
   private static Optional<Finding> used(

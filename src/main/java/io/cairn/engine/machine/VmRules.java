@@ -100,14 +100,7 @@ final class VmRules {
         .saw(what, "a blank device, or a disk with partitions")
         .because(
             "Writing the image would destroy that data.",
-            "Name another device for "
-                + layer.name()
-                + ". If nothing on this one is needed any more, on "
-                + node
-                + ":\n  wipefs --all "
-                + device
-                + "\n  "
-                + BlankDevice.advice(new DevicePath(device)));
+            BlankDevice.advice(node, new DevicePath(device)));
   }
 
   private static Optional<Finding> missingImage(

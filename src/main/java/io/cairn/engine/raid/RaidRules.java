@@ -311,10 +311,7 @@ final class RaidRules {
         .saw(what, "a blank device, or a member of " + view.fullName())
         .because(
             "Cairn does not destroy data that it did not create.",
-            "Name another device in the cluster file. To see the contents of this device, on "
-                + view.node()
-                + ":\n  lsblk --fs "
-                + member.path());
+            BlankDevice.advice(view.node(), member.path()));
   }
 
   private static Finding uneven(RaidView view, List<Size> sizes) {

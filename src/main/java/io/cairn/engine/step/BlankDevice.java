@@ -6,6 +6,8 @@ import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DevicePath;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Manual;
+import io.cairn.graph.NodeName;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Shell;
 import java.util.Optional;
@@ -102,9 +104,14 @@ public final class BlankDevice {
         "cmp --bytes=1048576 %s /dev/zero".formatted(Shell.quote(device.text())));
   }
 
-  /** The command with which the user can zero the start of the device. */
-  public static String advice(DevicePath device) {
-    return "dd if=/dev/zero of=" + device + " bs=1M count=16 oflag=direct";
+  /** The fix for a device that holds data. It never offers a command that destroys that data. */
+  public static String advice(NodeName node, DevicePath device) {
+    return "Name another device in the cluster file, or see "
+        + Manual.DISK_WITH_DATA
+        + ". To list the contents of this one, on "
+        + node
+        + ":\n  lsblk --fs "
+        + device;
   }
 
   /** Zeros the first MiB, where a superblock's remains may be. */

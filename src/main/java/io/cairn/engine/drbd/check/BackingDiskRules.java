@@ -10,6 +10,7 @@ import io.cairn.engine.drbd.state.BackingContent;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.Metadata;
 import io.cairn.engine.fact.BlockDevices;
+import io.cairn.engine.step.BlankDevice;
 import io.cairn.graph.Below;
 import io.cairn.graph.DevicePath;
 import io.cairn.graph.unit.Size;
@@ -118,10 +119,7 @@ record BackingDiskRules(ResourceView view, Context context) {
         .saw("metadata of DRBD 9", "a blank disk, or a DRBD 8.4 replica")
         .because(
             "The disk comes from another cluster, and may hold data that is still needed.",
-            "If you are sure that its data is not needed, on "
-                + on.node()
-                + ":\n  wipefs --all "
-                + disk(on));
+            BlankDevice.advice(on.node(), disk(on)));
   }
 
   /**
@@ -151,10 +149,7 @@ record BackingDiskRules(ResourceView view, Context context) {
         .saw("DRBD metadata, but no " + DrbdPaths.resource(view.name()), "a blank disk")
         .because(
             "The disk may be a replica of another resource.",
-            "If its data is not needed:\n  drbdmeta --force - v08 "
-                + disk(on)
-                + " internal wipe-md && wipefs --all "
-                + disk(on));
+            BlankDevice.advice(on.node(), disk(on)));
   }
 
   private Optional<Finding> inUse(ResourceView.OnNode on) {
@@ -187,13 +182,7 @@ record BackingDiskRules(ResourceView view, Context context) {
                 .saw(what, "no signature, and zeros at its beginning")
                 .because(
                     "Existing data is not taken over: DRBD stores its metadata at the end of the disk, where a file system may have data.",
-                    "If its data is not needed, on "
-                        + on.node()
-                        + ":\n  wipefs --all "
-                        + disk(on)
-                        + "\n  dd if=/dev/zero of="
-                        + disk(on)
-                        + " bs=1M count=16 oflag=direct"))
+                    BlankDevice.advice(on.node(), disk(on))))
         : Optional.empty();
   }
 

@@ -254,7 +254,7 @@ public final class DrbdRules {
             "Cairn never changes a resource that it did not create. The resource file lacks the first line '"
                 + ManagedFile.HEADER.lines().findFirst().orElse("")
                 + "'.",
-            "Choose another name in the cluster file, or remove the other resource.");
+            "Choose another name in the cluster file. To check and describe a hand-built cluster: cairn adopt");
   }
 
   private static Optional<Finding> versions(ResourceView view) {

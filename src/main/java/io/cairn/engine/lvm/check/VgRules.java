@@ -251,12 +251,7 @@ public record VgRules(VgLayers layers, NodeName node, Context context, LvmFacts 
             .saw(device.path() + ": " + String.join(", ", seen), "a blank device")
             .because(
                 "Cairn does not destroy data that it did not create.",
-                "If this is the right device and its data is no longer needed, on "
-                    + node
-                    + ":\n  wipefs --all "
-                    + path
-                    + "\n  "
-                    + BlankDevice.advice(path)));
+                BlankDevice.advice(node, path)));
   }
 
   /** Whether the device is an orphan physical volume left by an interrupted Cairn step. */

@@ -1,0 +1,174 @@
+package io.cairn.proposal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import io.cairn.Golden;
+import io.cairn.app.AdoptCluster;
+import io.cairn.cluster.ClusterFile;
+import io.cairn.cluster.ParseResult;
+import io.cairn.diagnostic.Finding;
+import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.fact.Observed;
+import io.cairn.graph.Cluster;
+import io.cairn.proposal.audit.Audit;
+import io.cairn.proposal.foreign.ForeignCluster;
+import io.cairn.proposal.foreign.ForeignServer;
+import io.cairn.shell.Reply;
+import io.cairn.survey.Replay;
+import io.cairn.view.FindingText;
+import io.cairn.view.terminal.Screen;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The health check and the cluster file for the surveys that {@code AdoptLabTest} recorded. */
+class AdoptionCasesTest {
+  private static final Path CASES = Path.of("src/test/resources/cases/adopt");
+
+  private static ForeignCluster recorded(String name) throws IOException {
+    String text = Files.readString(Path.of("src/test/resources/hand-built/servers.yaml"));
+    Cluster servers =
+        ((ParseResult.Parsed) ClusterFile.parse("servers.yaml", text)).file().cluster();
+    Observed observed =
+        Replay.of(CASES.resolve(name).resolve("facts"), servers, AdoptCluster.ENGINES);
+    return new ForeignCluster(
+        servers.nodes().values().stream()
+            .map(node -> new ForeignServer(node.ssh(), observed.facts(node.name()).orElseThrow()))
+            .toList());
+  }
+
+  /** The repaired pair, with one reply changed on every node. */
+  private static ForeignCluster with(String probe, UnaryOperator<Reply> change) throws IOException {
+    List<ForeignServer> servers = new ArrayList<>();
+    for (ForeignServer server : recorded("repaired").servers()) {
+      NodeFacts facts = server.facts();
+      Map<String, Reply> replies = new HashMap<>(facts.replies());
+      replies.put(probe, change.apply(facts.reply(probe).orElseThrow()));
+      servers.add(
+          new ForeignServer(
+              server.ssh(),
+              new NodeFacts(facts.system(), facts.blocks(), facts.mounts(), replies)));
+    }
+    return new ForeignCluster(servers);
+  }
+
+  private static ForeignCluster with(String probe, String from, String to) throws IOException {
+    return with(
+        probe,
+        reply -> {
+          assertThat(reply.out()).contains(from);
+          return new Reply(0, reply.out().replace(from, to), "");
+        });
+  }
+
+  private static List<String> warnings(ForeignCluster cluster) {
+    return Audit.of(cluster).stream()
+        .filter(finding -> finding.severity() != Finding.Severity.NOTE)
+        .map(Finding::code)
+        .distinct()
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mistakes", "repaired"})
+  void findingsAndFileAreAsShown(String name) throws IOException {
+    ForeignCluster cluster = recorded(name);
+    ProposedFile file = AdoptionProposal.of(cluster, Optional.empty());
+
+    assertThat(ClusterFile.parse("cluster.yaml", file.text()))
+        .isInstanceOf(ParseResult.Parsed.class);
+    assertThat(cluster.toString()).doesNotContain("not-for-output");
+    Golden.check(
+        CASES.resolve(name).resolve("adopt.txt"),
+        "%s---\n%s\n---\n%s"
+            .formatted(
+                FindingText.of(Audit.of(cluster), Screen.plain(120)),
+                String.join("\n", file.left()),
+                file.text()));
+  }
+
+  @Test
+  void aFailedProbeIsNeverTakenForAHealthyCluster() throws IOException {
+    for (String probe :
+        List.of("adopt:drbd", "adopt:cib", "adopt:arrays", "adopt:units", "lvm:lvs")) {
+      assertThat(warnings(with(probe, _ -> new Reply(1, "", "I/O error"))))
+          .as(probe)
+          .contains("ADOPT-01");
+    }
+  }
+
+  @Test
+  void aNodeThatWasNotNamedIsReported() throws IOException {
+    ForeignCluster half = new ForeignCluster(recorded("repaired").servers().subList(0, 1));
+
+    assertThat(warnings(half)).containsExactly("ADOPT-01");
+    assertThat(AdoptionProposal.of(half, Optional.empty()).left())
+        .contains("DRBD resource web (not all its nodes were surveyed)");
+  }
+
+  @Test
+  void findsWhatTheRecordedPairDoesNotHave() throws IOException {
+    assertThat(warnings(with("drbd:proc", "cs:Connected", "cs:StandAlone")))
+        .containsExactly("ADOPT-04");
+    assertThat(warnings(with("drbd:proc", "version: 8.4", "version: 9.2")))
+        .containsExactly("ADOPT-01");
+    assertThat(warnings(with("adopt:cib", "name=\"stonith-enabled\"", "name=\"maintenance-mode\"")))
+        .containsExactly("ADOPT-13");
+    assertThat(warnings(with("adopt:cib", "with-rsc-role=\"Promoted\"", "")))
+        .containsExactly("ADOPT-11");
+    assertThat(warnings(with("adopt:cib", "first-action=\"promote\"", "")))
+        .containsExactly("ADOPT-11");
+  }
+
+  /** Lines of a reply dropped, repeated and cut off. */
+  @Test
+  void damagedRepliesNeverThrow() throws IOException {
+    List<String> probes =
+        List.of(
+            "adopt:drbd",
+            "adopt:cib",
+            "adopt:fstab",
+            "adopt:guests",
+            "adopt:arrays",
+            "file:/etc/corosync/corosync.conf");
+    for (int seed = 0; seed < 120; seed++) {
+      SplittableRandom random = new SplittableRandom(seed);
+      ForeignCluster cluster =
+          with(probes.get(seed % probes.size()), reply -> damaged(reply, random));
+
+      assertThatCode(() -> Audit.of(cluster)).as("seed %d", seed).doesNotThrowAnyException();
+      assertThat(AdoptionProposal.of(cluster, Optional.empty()).text())
+          .as("seed %d", seed)
+          .contains("cluster: ");
+    }
+  }
+
+  private static Reply damaged(Reply reply, SplittableRandom random) {
+    List<String> lines = reply.out().lines().toList();
+    return new Reply(
+        0,
+        lines.stream()
+            .map(
+                line ->
+                    switch (random.nextInt(24)) {
+                      case 0 -> "";
+                      case 1 -> lines.get(random.nextInt(lines.size()));
+                      case 2 -> line.substring(0, random.nextInt(line.length() + 1));
+                      default -> line;
+                    })
+            .collect(Collectors.joining("\n")),
+        "");
+  }
+}
