@@ -140,7 +140,7 @@ drift() {
 # the fixes that the findings give
 repair_node() {
   sed -i 's/max-buffers 8000; //; s/discard-younger-primary/disconnect/' /etc/drbd.d/*.res
-  sed -i 's|^  net {|  disk { fencing resource-and-stonith; }\n  handlers { fence-peer "/usr/lib/drbd/crm-fence-peer.sh"; after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh"; }\n&|' /etc/drbd.d/web.res
+  sed -i 's|^  net {|  disk { fencing resource-only; }\n  handlers { fence-peer "/usr/lib/drbd/crm-fence-peer.sh"; after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh"; }\n&|' /etc/drbd.d/web.res
   drbdadm adjust all
   sed -i 's/noatime,nofail/noatime,noauto/' /etc/fstab
   sed -i 's/lxc.start.auto = 1/lxc.start.auto = 0/' /var/lib/lxc/wiki/config
@@ -171,7 +171,6 @@ repair_cib() {
     <nvpair id="$id-user" name="username" value="admin"/>
     <nvpair id="$id-password" value="Kx7-not-for-output" name="password"/>
   </instance_attributes>
-  <meta_attributes id="$id-meta"><nvpair id="$id-role" name="target-role" value="Stopped"/></meta_attributes>
 </primitive>
 END
   done

@@ -4,7 +4,6 @@ import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Engines;
-import io.cairn.engine.network.NetworkEngine;
 import io.cairn.proposal.AdoptionProposal;
 import io.cairn.proposal.audit.Audit;
 import io.cairn.proposal.foreign.ForeignCluster;
@@ -20,8 +19,7 @@ import java.util.Optional;
  */
 public record AdoptCluster(Invocation invocation, List<String> hosts, Optional<String> name) {
   /** The engines whose probes make up the survey. */
-  public static final Engines ENGINES =
-      new Engines(List.of(new NetworkEngine(), new ForeignProbes()));
+  public static final Engines ENGINES = new Engines(List.of(new ForeignProbes()));
 
   public AdoptCluster {
     hosts = List.copyOf(hosts);

@@ -13,6 +13,7 @@ import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.SshTarget;
 import io.cairn.proposal.Server;
 import io.cairn.proposal.foreign.ForeignServer;
+import io.cairn.shell.Printable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -88,6 +89,12 @@ record NamedServers(Invocation invocation, List<String> hosts, Optional<String> 
   private static void requireNames(List<ForeignServer> servers) {
     Set<NodeName> names = new HashSet<>();
     for (ForeignServer server : servers) {
+      String host = server.facts().system().hostName();
+      if (!NodeName.isValid(host)) {
+        throw new UserException(
+            Printable.line(
+                "'" + host + "' cannot be the name of a node. Expected: " + NodeName.RULE));
+      }
       if (!names.add(server.name())) {
         throw new UserException(
             "two of the servers have the host name "

@@ -20,7 +20,7 @@ public enum Code implements MessageCode {
   ADOPT_STARTS_AT_BOOT("ADOPT-10", "Resource also starts at boot, outside the cluster manager"),
   ADOPT_MISSING_CONSTRAINT("ADOPT-11", "Resource is not tied to the DRBD primary"),
   ADOPT_LEFTOVER_CONSTRAINT("ADOPT-12", "Temporary location constraint is still in place"),
-  ADOPT_MAINTENANCE_MODE("ADOPT-13", "Pacemaker is in maintenance mode"),
+  ADOPT_MAINTENANCE_MODE("ADOPT-13", "Maintenance mode or standby is still on"),
   ADOPT_ONE_LINK("ADOPT-14", "Cluster communication has only one link"),
   ADOPT_FILTER_MATCHES_NOTHING("ADOPT-15", "LVM filter pattern matches no device"),
   ADOPT_BACKING_DISK_SCANNED("ADOPT-16", "LVM scans the backing disk of a DRBD resource"),
@@ -28,6 +28,7 @@ public enum Code implements MessageCode {
   ADOPT_ARRAY_DEGRADED("ADOPT-18", "RAID array is degraded"),
   ADOPT_HEARTBEAT_TIMING("ADOPT-19", "Inconsistent Heartbeat timing"),
   ADOPT_HEARTBEAT_CRC("ADOPT-20", "Heartbeat messages are not authenticated"),
+  ADOPT_PACEMAKER_DOWN("ADOPT-21", "Pacemaker does not run"),
 
   BACKUP_FAILED("BACKUP-01", "Last backup failed"),
   BACKUP_OVERDUE("BACKUP-02", "Backup overdue"),

@@ -137,7 +137,8 @@ public final class AdoptionProposal {
     if (cluster.managed().isEmpty()) {
       return "failover: manual\n";
     }
-    return nodes.stream().allMatch(node -> fencing.of(node).isPresent())
+    return cluster.cib().filter(ForeignCib::isFencingEnabled).isPresent()
+            && nodes.stream().allMatch(node -> fencing.of(node).isPresent())
         ? "failover: automatic\n"
         : """
         # The cluster fails over automatically. Cairn does that only with fencing: declare each node's BMC (fence:),

@@ -126,6 +126,9 @@ class AdoptionCasesTest {
         .containsExactly("ADOPT-01");
     assertThat(warnings(with("adopt:cib", "name=\"stonith-enabled\"", "name=\"maintenance-mode\"")))
         .containsExactly("ADOPT-13");
+    assertThat(warnings(with("adopt:cib", "live\n", "stored\n"))).containsExactly("ADOPT-21");
+    assertThat(warnings(with("adopt:cib", "value=\"bob\"", "value=\"carol\"")))
+        .containsExactly("ADOPT-05");
     assertThat(warnings(with("adopt:cib", "with-rsc-role=\"Promoted\"", "")))
         .containsExactly("ADOPT-11");
     assertThat(warnings(with("adopt:cib", "first-action=\"promote\"", "")))
@@ -142,7 +145,7 @@ class AdoptionCasesTest {
             "adopt:fstab",
             "adopt:guests",
             "adopt:arrays",
-            "file:/etc/corosync/corosync.conf");
+            "adopt:corosync");
     for (int seed = 0; seed < 120; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       ForeignCluster cluster =

@@ -88,9 +88,12 @@ public final class LvmEngine implements Activatable, BlockProvider, BlockConsume
     };
   }
 
-  /** The probes for {@link LvmFacts} on a server without declared volume groups. */
+  /**
+   * The probes for {@link LvmFacts} on a server that Cairn must not change. By default vgs renews
+   * an outdated metadata backup (tools/reporter.c, {@code check_current_backup}).
+   */
   public static List<Probe> reports() {
-    return LvmProbes.reports();
+    return LvmProbes.reports(" backup { backup=0 archive=0 }");
   }
 
   @Override

@@ -24,7 +24,7 @@ final class LvmProbes {
   // (lvm.conf(5), "report") are reset to their defaults.
   private static final String REPORT =
       "LVM_SUPPRESS_FD_WARNINGS=1 %s --config 'report { binary_values_as_numeric=0"
-          + " mark_hidden_devices=1 list_item_separator=\",\" }' --all --reportformat json --units b --nosuffix --options %s";
+          + " mark_hidden_devices=1 list_item_separator=\",\" }%s' --all --reportformat json --units b --nosuffix --options %s";
 
   // --all includes devices that are not physical volumes, and so shows what passes the filter
   private static final String PV_COLUMNS =
@@ -49,12 +49,15 @@ final class LvmProbes {
 
   private LvmProbes() {}
 
-  /** The probes that do not depend on the cluster file. */
-  static List<Probe> reports() {
+  /** The probes that do not depend on the cluster file; {@code config} continues their settings. */
+  static List<Probe> reports(String config) {
     return List.of(
-        new Probe(LvmFacts.PVS_PROBE, REPORT.formatted("pvs", PV_COLUMNS)).scanningDevices(),
-        new Probe(LvmFacts.VGS_PROBE, REPORT.formatted("vgs", VG_COLUMNS)).scanningDevices(),
-        new Probe(LvmFacts.LVS_PROBE, REPORT.formatted("lvs", LV_COLUMNS)).scanningDevices(),
+        new Probe(LvmFacts.PVS_PROBE, REPORT.formatted("pvs", config, PV_COLUMNS))
+            .scanningDevices(),
+        new Probe(LvmFacts.VGS_PROBE, REPORT.formatted("vgs", config, VG_COLUMNS))
+            .scanningDevices(),
+        new Probe(LvmFacts.LVS_PROBE, REPORT.formatted("lvs", config, LV_COLUMNS))
+            .scanningDevices(),
         new Probe(LvmFacts.SETTINGS_PROBE, SETTINGS_SCRIPT));
   }
 
@@ -63,7 +66,7 @@ final class LvmProbes {
     if (groups.isEmpty()) {
       return List.of();
     }
-    List<Probe> probes = new ArrayList<>(reports());
+    List<Probe> probes = new ArrayList<>(reports(""));
     probes.add(node(units(groups, cluster), segments(groups, cluster)));
     probes.add(Probe.file(LvmPaths.LOCAL));
     GuestDisks.files(node, cluster).forEach(file -> probes.add(file.probe()));

@@ -44,8 +44,7 @@ final class VmRules {
     }
     VmDisk disk = VmDisk.of(layer, node, context);
     switch (disk.content(facts)) {
-      case VmDiskContent.Other(var what) ->
-          findings.add(otherContent(layer, node, disk.path(), what));
+      case VmDiskContent.Other(var what) -> findings.add(otherContent(node, disk.path(), what));
       case VmDiskContent.Begun _, VmDiskContent.Blank _, VmDiskContent.Unknown _ ->
           missingImage(layer, node, facts).ifPresent(findings::add);
       case VmDiskContent.Whole _ -> {}
@@ -93,8 +92,7 @@ final class VmRules {
                     + VmUnit.name(layer, context.cluster())));
   }
 
-  private static Finding otherContent(
-      Layer.Machine layer, NodeName node, String device, String what) {
+  private static Finding otherContent(NodeName node, String device, String what) {
     return Finding.error(Code.KVM_DISK_NOT_BLANK)
         .at(Location.on(node, device))
         .saw(what, "a blank device, or a disk with partitions")

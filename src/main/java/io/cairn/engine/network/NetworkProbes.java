@@ -19,14 +19,19 @@ final class NetworkProbes {
   static final String SPEEDS = "network:speeds";
   static final String PENDING = "network:pending";
 
+  static final Probe ADDRESSES =
+      Probe.command(LINKS, List.of("ip", "-json", "-details", "address", "show"));
+  static final Probe DEFAULT_ROUTES =
+      Probe.command(ROUTES, List.of("ip", "-json", "-4", "route", "show", "default"));
+
   private NetworkProbes() {}
 
   static List<Probe> of(Cluster cluster, NodeName node) {
     List<String> services = services(cluster, node);
     return List.of(
         new Probe(PENDING, PENDING_SCRIPT), // first: what it waits for changes the others' answers
-        Probe.command(LINKS, List.of("ip", "-json", "-details", "address", "show")),
-        Probe.command(ROUTES, List.of("ip", "-json", "-4", "route", "show", "default")),
+        ADDRESSES,
+        DEFAULT_ROUTES,
         Probe.command(ROUTES6, List.of("ip", "-json", "-6", "route", "show", "default")),
         new Probe(IFUPDOWN, IFUPDOWN_SCRIPT),
         new Probe(MANAGERS, managers(services), services),

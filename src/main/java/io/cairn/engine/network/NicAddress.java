@@ -1,6 +1,7 @@
 package io.cairn.engine.network;
 
 import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.fact.Probe;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
 import java.util.List;
@@ -17,6 +18,10 @@ import java.util.Optional;
  */
 public record NicAddress(
     String name, Subnet address, Optional<Integer> speed, Optional<IpAddress> gateway) {
+  /** The probes that {@link #of(NodeFacts)} needs at least; they read no configuration file. */
+  public static final List<Probe> PROBES =
+      List.of(NetworkProbes.ADDRESSES, NetworkProbes.DEFAULT_ROUTES);
+
   /** The addresses of a node in the kernel's order; none if they could not be determined. */
   public static List<NicAddress> of(NodeFacts node) {
     return FactsReader.read(node).found().map(NicAddress::of).orElse(List.of());

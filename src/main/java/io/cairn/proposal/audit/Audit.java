@@ -21,18 +21,20 @@ public final class Audit {
       findings.addAll(audit.findings());
       if (cluster.isManaged(resource)) {
         findings.addAll(
-            cluster.cib().isPresent() ? audit.underPacemaker() : audit.underHeartbeat());
+            cluster.cib().isPresent()
+                ? audit.underPacemaker(
+                    cluster.servers().stream().anyMatch(ForeignServer::runsDrbd9))
+                : audit.underHeartbeat());
       }
     }
     cluster.cib().ifPresent(cib -> findings.addAll(new PacemakerAudit(cib, cluster).findings()));
     for (ForeignServer server : cluster.servers()) {
       findings.addAll(new LvmAudit(server, cluster).findings());
-      if (cluster.cib().isEmpty()) {
-        server
-            .heartbeat()
-            .ifPresent(
-                files -> findings.addAll(new HeartbeatAudit(files, server.authkeys()).findings()));
-      }
+      server
+          .heartbeatFiles()
+          .filter(files -> files.usesPacemaker() || cluster.cib().isEmpty())
+          .ifPresent(
+              files -> findings.addAll(new HeartbeatAudit(files, server.authkeys()).findings()));
     }
     return findings.stream().distinct().toList();
   }

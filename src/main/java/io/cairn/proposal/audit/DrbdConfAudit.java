@@ -81,12 +81,17 @@ record DrbdConfAudit(DrbdConf.Resource resource) {
   }
 
   /** User's Guide 8.4, "Using resource-level fencing in Pacemaker clusters". */
-  List<Finding> underPacemaker() {
+  List<Finding> underPacemaker(boolean isDrbd9) {
     return unfenced(
-        """
-        Add to the resource on all nodes, and adjust it:
-          disk { fencing resource-and-stonith; }
-          handlers { fence-peer "/usr/lib/drbd/crm-fence-peer.sh"; after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh"; }""");
+        isDrbd9
+            ? """
+            Add to the resource on all nodes, and adjust it:
+              net { fencing resource-only; }
+              handlers { fence-peer "/usr/lib/drbd/crm-fence-peer.9.sh"; unfence-peer "/usr/lib/drbd/crm-unfence-peer.9.sh"; }"""
+            : """
+            Add to the resource on all nodes, and adjust it:
+              disk { fencing resource-only; }
+              handlers { fence-peer "/usr/lib/drbd/crm-fence-peer.sh"; after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh"; }""");
   }
 
   List<Finding> underHeartbeat() {

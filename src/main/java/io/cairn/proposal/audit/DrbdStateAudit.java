@@ -34,6 +34,9 @@ record DrbdStateAudit(ForeignCluster cluster) {
   private Optional<Finding> notSurveyed(DrbdConf.Resource resource) {
     List<String> missing = new ArrayList<>(cluster.drbd().nodes(resource));
     cluster.servers().forEach(server -> missing.remove(server.name().text()));
+    if (cluster.drbd().nodes(resource).isEmpty()) {
+      missing.add("its floating peers");
+    }
     return missing.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -42,7 +45,7 @@ record DrbdStateAudit(ForeignCluster cluster) {
                 .saw("not surveyed: " + String.join(", ", missing), "all nodes of the resource")
                 .because(
                     "The state of a replica is unknown.",
-                    "Name all nodes of the cluster on the command line."));
+                    "Name all nodes of the cluster on the command line. Check a resource with floating peers by hand."));
   }
 
   private Optional<Finding> differences(DrbdConf.Resource resource) {

@@ -18,11 +18,21 @@ record HeartbeatAudit(HeartbeatFiles files, String authkeys) {
   }
 
   private Optional<Finding> fencing() {
-    return files.values("stonith").isEmpty() && files.values("stonith_host").isEmpty()
+    // stonith_host names the node that can use the device, or * for both
+    List<String> hosts = files.values("stonith_host");
+    boolean isFenced =
+        !files.values("stonith").isEmpty()
+            || hosts.contains("*")
+            || (!hosts.isEmpty() && hosts.containsAll(files.nodes()));
+    return !isFenced && !files.usesPacemaker()
         ? Optional.of(
             Finding.warning(Code.ADOPT_NO_FENCING)
                 .at(HA_CF)
-                .saw("no stonith or stonith_host", "a fence device for each node")
+                .saw(
+                    hosts.isEmpty()
+                        ? "no stonith or stonith_host"
+                        : "stonith_host for only one node",
+                    "a fence device for each node")
                 .because(
                     "If the nodes lose contact, both start the resources and the replicas diverge.",
                     "Add a stonith_host line for each node."))

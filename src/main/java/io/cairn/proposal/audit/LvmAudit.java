@@ -40,6 +40,16 @@ record LvmAudit(ForeignServer server, ForeignCluster cluster) {
     return server.facts().blocks();
   }
 
+  private static Stream<String> allPaths(ForeignServer server) {
+    BlockDevices blocks = server.facts().blocks();
+    return blocks.devices().stream().flatMap(device -> paths(blocks, device).stream());
+  }
+
+  /** LVM also knows each device as /dev/block/MAJOR:MINOR, whose numbers are not surveyed. */
+  private static List<String> paths(BlockDevices blocks, BlockDevices.Device device) {
+    return Stream.concat(blocks.paths(device).stream(), Stream.of("/dev/block/0:0")).toList();
+  }
+
   private Stream<Lv> volumes() {
     return server.lvm().volumes().found().stream().flatMap(List::stream);
   }
@@ -48,12 +58,13 @@ record LvmAudit(ForeignServer server, ForeignCluster cluster) {
   private List<Finding> idlePatterns(EffectiveSettings settings, String name) {
     return settings.filter(name).stream()
         .flatMap(filter -> filter.patterns().stream())
-        .filter(pattern -> !pattern.text().matches(".*(cdrom|/sr|/zd|/rbd|/nbd|loop|drbd).*"))
         .filter(
             pattern ->
-                blocks().devices().stream()
-                    .flatMap(device -> blocks().paths(device).stream())
-                    .noneMatch(pattern::matches))
+                !pattern.text().matches(".*(cdrom|/sr|/zd|/rbd|/nbd|loop|drbd|/dev/block).*"))
+        // only the primary has the volumes on DRBD
+        .filter(
+            pattern ->
+                cluster.servers().stream().flatMap(LvmAudit::allPaths).noneMatch(pattern::matches))
         .map(
             pattern ->
                 Finding.warning(Code.ADOPT_FILTER_MATCHES_NOTHING)
@@ -72,15 +83,16 @@ record LvmAudit(ForeignServer server, ForeignCluster cluster) {
             .physicalVolumes()
             .anyMatch(pv -> pv.group().isPresent() && resource.provides(pv.path()));
     return Optional.ofNullable(resource.replicas().get(server.name().text()))
-        .filter(_ -> holdsPv)
         .flatMap(replica -> blocks().behind(replica.disk()))
+        .filter(disk -> holdsPv || isPv(disk))
         .filter(disk -> !disk.type().equals("lvm") || settings.number("scan_lvs").orElse(1) != 0)
-        .filter(_ -> settings.number("use_devicesfile").orElse(0) == 0)
+        .filter(
+            _ -> settings.number("use_devicesfile").orElse(0) == 0 || !server.hasLvmDevicesFile())
         .filter(
             disk ->
                 FILTERS.stream()
                     .flatMap(name -> settings.filter(name).stream())
-                    .allMatch(filter -> filter.accepts(blocks().paths(disk))))
+                    .allMatch(filter -> filter.accepts(paths(blocks(), disk))))
         .map(
             disk ->
                 Finding.warning(Code.ADOPT_BACKING_DISK_SCANNED)
@@ -91,6 +103,12 @@ record LvmAudit(ForeignServer server, ForeignCluster cluster) {
                     .because(
                         "At boot, LVM can activate the volume group directly on the backing disk. Those writes are not replicated.",
                         "Reject every path of the disk in global_filter of lvm.conf, then:\n  update-initramfs -u"));
+  }
+
+  private boolean isPv(BlockDevices.Device disk) {
+    return server.lvm().physicalVolumes().found().stream()
+        .flatMap(List::stream)
+        .anyMatch(pv -> pv.group().isPresent() && blocks().paths(disk).contains(pv.path()));
   }
 
   private Optional<Finding> pool(Lv pool, EffectiveSettings settings) {

@@ -7,6 +7,7 @@ import io.cairn.proposal.foreign.CibPrimitive;
 import io.cairn.proposal.foreign.DrbdConf;
 import io.cairn.proposal.foreign.ForeignCib;
 import io.cairn.proposal.foreign.ForeignCluster;
+import io.cairn.proposal.foreign.ForeignServer;
 import io.cairn.proposal.foreign.ManagedResource;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,9 @@ record PacemakerAudit(ForeignCib cib, ForeignCluster cluster) {
     cib.locations().stream()
         .filter(id -> id.matches("(cli-prefer|cli-ban|cli-standby|drbd-fence-by-handler)-.*"))
         .forEach(id -> findings.add(leftover(id)));
+    cluster.servers().stream()
+        .filter(server -> server.cib().isPresent() && !server.runsPacemaker())
+        .forEach(server -> findings.add(stopped(server)));
     if (cib.hasResourceSets()) {
       findings.add(resourceSets());
     } else {
@@ -32,17 +36,20 @@ record PacemakerAudit(ForeignCib cib, ForeignCluster cluster) {
   }
 
   private Optional<Finding> fencing() {
-    boolean isEnabled = cib.isOn("stonith-enabled", true);
-    boolean hasDevice =
-        cib.primitives().stream().anyMatch(CibPrimitive::isFenceDevice)
-            || cib.option("stonith-watchdog-timeout").filter(it -> !it.matches("0+s?")).isPresent();
-    return isEnabled && hasDevice
+    List<String> unfenced =
+        cluster.servers().stream()
+            .filter(server -> server.cib().isPresent() && !cib.canFence(server.name().text()))
+            .map(server -> server.name().text())
+            .toList();
+    return cib.isFencingEnabled() && unfenced.isEmpty()
         ? Optional.empty()
         : Optional.of(
             Finding.warning(Code.ADOPT_NO_FENCING)
                 .at(CIB)
                 .saw(
-                    isEnabled ? "no fence device" : "stonith-enabled=false",
+                    cib.isFencingEnabled()
+                        ? "no fence device for " + String.join(", ", unfenced)
+                        : "stonith-enabled=false",
                     "a fence device for each node")
                 .because(
                     "If the nodes lose contact, both start the resources and the replicas diverge. With STONITH enabled but no device, nothing fails over.",
@@ -50,15 +57,28 @@ record PacemakerAudit(ForeignCib cib, ForeignCluster cluster) {
   }
 
   private Optional<Finding> maintenance() {
-    return cib.isOn("maintenance-mode", false)
-        ? Optional.of(
+    return cib.suspensions().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
             Finding.warning(Code.ADOPT_MAINTENANCE_MODE)
                 .at(CIB)
-                .saw("maintenance-mode=true", "false")
+                .saw(
+                    String.join(", ", cib.suspensions()),
+                    "no maintenance mode, standby or unmanaged resource")
                 .because(
-                    "Nothing is monitored, and nothing fails over.",
-                    "Once the maintenance is over:\n  crm_attribute --name maintenance-mode --delete"))
-        : Optional.empty();
+                    "The resources concerned do not fail over.",
+                    "Once the maintenance is over, remove these attributes."));
+  }
+
+  private static Finding stopped(ForeignServer server) {
+    return Finding.warning(Code.ADOPT_PACEMAKER_DOWN)
+        .at(Location.of(server.name()))
+        .saw("only a stored CIB", "a running Pacemaker")
+        .because(
+            "This node cannot take over.",
+            "Find out why it is stopped, on "
+                + server.name()
+                + ":\n  journalctl --unit=corosync --unit=pacemaker");
   }
 
   private Optional<Finding> oneLink() {
@@ -92,7 +112,7 @@ record PacemakerAudit(ForeignCib cib, ForeignCluster cluster) {
   }
 
   private static Finding resourceSets() {
-    return Finding.note(Code.ADOPT_NOT_CHECKED)
+    return Finding.warning(Code.ADOPT_NOT_CHECKED)
         .at(CIB)
         .saw("constraints with resource sets", "")
         .because(

@@ -99,7 +99,12 @@ record ServerAudit(ForeignCluster cluster) {
   private List<Finding> mountsAtBoot(ForeignServer server) {
     return server.fstab().stream()
         .filter(FstabEntry::isMountedAtBoot)
-        .filter(entry -> cluster.resourceBelow(entry.device()).isPresent())
+        .filter(
+            entry ->
+                cluster
+                    .resourceBelow(entry.device())
+                    .filter(it -> cluster.isManaged(it) || it.option("become-primary-on").isEmpty())
+                    .isPresent())
         .map(
             entry ->
                 Finding.warning(Code.ADOPT_MOUNTED_AT_BOOT)
@@ -118,10 +123,11 @@ record ServerAudit(ForeignCluster cluster) {
         cluster.managed().stream()
             .flatMap(group -> group.all(ManagedResource.Service.class).stream())
             .map(ManagedResource.Service::name);
-    // Heartbeat's drbddisk only promotes, and relies on drbd.service
+    // Heartbeat's drbddisk only promotes, and relies on drbd.service; so does an unmanaged resource
     boolean startsDrbd =
-        cluster.cib().isPresent()
-            && cluster.drbd().resources().values().stream().anyMatch(cluster::isManaged);
+        server.cib().isPresent()
+            && !server.drbd().resources().isEmpty()
+            && server.drbd().resources().values().stream().allMatch(cluster::isManaged);
     return Stream.concat(services, startsDrbd ? Stream.of("drbd") : Stream.of())
         .filter(server::startsAtBoot)
         .map(

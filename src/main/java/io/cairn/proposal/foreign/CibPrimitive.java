@@ -1,6 +1,7 @@
 package io.cairn.proposal.foreign;
 
 import io.cairn.engine.pacemaker.CibElement;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
  * @param parameters its instance attributes
  */
 public record CibPrimitive(
-    String id, String standard, String type, Map<String, String> parameters) {
+    String id, String standard, String type, Map<String, String> parameters, boolean isStopped) {
   /** The Debian service that each OCF agent starts. */
   private static final Map<String, String> SERVICES =
       Map.of("pgsql", "postgresql", "mysql", "mariadb", "apache", "apache2", "nginx", "nginx");
@@ -30,7 +31,12 @@ public record CibPrimitive(
         primitive.attribute("id"),
         primitive.attribute("class"),
         primitive.attribute("type"),
-        parameters);
+        parameters,
+        primitive.all("nvpair").stream()
+            .anyMatch(
+                pair ->
+                    pair.attribute("name").equals("target-role")
+                        && pair.attribute("value").equalsIgnoreCase("Stopped")));
   }
 
   /** The value of the first of these parameters that is set; otherwise an empty string. */
@@ -40,6 +46,15 @@ public record CibPrimitive(
 
   public boolean isFenceDevice() {
     return standard.equals("stonith");
+  }
+
+  /** Whether it is a real fence device for that node. One without a host list asks its hardware. */
+  boolean canFence(String node) {
+    String hosts = parameter("pcmk_host_list", "pcmk_host_map", "hostname", "hostlist");
+    return isFenceDevice()
+        && !isStopped
+        && !type.matches("null|fence_dummy|(external/)?ssh")
+        && (hosts.isEmpty() || List.of(hosts.split("[\\s,;:=]+")).contains(node));
   }
 
   /** The parameter names are those of the agents' meta-data (resource-agents, drbd-utils). */

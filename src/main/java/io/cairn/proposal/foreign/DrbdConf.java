@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public record DrbdConf(Map<String, Resource> resources) {
   /** The statements that locate a replica; all others are options. */
   private static final Set<String> LOCATING =
-      Set.of("device", "disk", "meta-disk", "flexible-meta-disk", "address", "node-id");
+      Set.of("device", "disk", "meta-disk", "flexible-meta-disk", "address", "node-id", "host");
 
   /**
    * One resource.
@@ -120,7 +120,8 @@ public record DrbdConf(Map<String, Resource> resources) {
             host.arguments(keyword).or(() -> resource.arguments(keyword)).orElse(List.of(""));
     // device /dev/drbd0 minor 0, where either part may be omitted
     List<String> device = find.apply("device");
-    String endpoint = find.apply("address").getLast();
+    String endpoint =
+        host.arguments("address").orElseGet(() -> connectionEnd(host, resource)).getLast();
     int colon = endpoint.lastIndexOf(':');
     return new Replica(
         device.contains("minor") ? "/dev/drbd" + device.getLast() : device.getFirst(),
@@ -128,6 +129,18 @@ public record DrbdConf(Map<String, Resource> resources) {
         find.apply("meta-disk").getFirst() + find.apply("flexible-meta-disk").getFirst(),
         endpoint.substring(0, Math.max(0, colon)).replaceAll("[\\[\\]]", ""),
         endpoint.substring(colon + 1));
+  }
+
+  /** DRBD 9 may give the address in {@code connection { host NAME address ...; }}. */
+  private static List<String> connectionEnd(DrbdSection host, DrbdSection resource) {
+    return resource.sections("connection").stream()
+        .flatMap(connection -> connection.lines().stream())
+        .filter(
+            line ->
+                line.size() > 3
+                    && line.subList(0, 3).equals(List.of("host", host.head().getLast(), "address")))
+        .findFirst()
+        .orElse(List.of(""));
   }
 
   /** The resource that provides that device, under any of its names. */

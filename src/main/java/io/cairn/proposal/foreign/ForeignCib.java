@@ -3,6 +3,7 @@ package io.cairn.proposal.foreign;
 import io.cairn.engine.pacemaker.CibElement;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,18 +24,43 @@ public record ForeignCib(CibElement configuration) {
     return configuration.all("primitive").stream().map(CibPrimitive::of).toList();
   }
 
-  /** A cluster option. */
-  public Optional<String> option(String name) {
+  /** A cluster option; newer versions of Pacemaker write "fencing-" for "stonith-". */
+  private Optional<String> fencingOption(String suffix) {
     return configuration.all("crm_config").stream()
         .flatMap(options -> options.all("nvpair").stream())
-        .filter(pair -> pair.attribute("name").equals(name))
+        .filter(pair -> pair.attribute("name").matches("(stonith|fencing)-" + suffix))
         .map(pair -> pair.attribute("value"))
         .findFirst();
   }
 
-  /** A boolean cluster option, in any of Pacemaker's spellings. */
-  public boolean isOn(String name, boolean byDefault) {
-    return option(name).map(value -> value.matches("(?i)true|on|yes|y|1")).orElse(byDefault);
+  private static boolean isTrue(String value) {
+    return value.matches("(?i)true|on|yes|y|1");
+  }
+
+  public boolean isFencingEnabled() {
+    return fencingOption("enabled").map(ForeignCib::isTrue).orElse(true);
+  }
+
+  /** Whether a watchdog or a fence device is configured for that node. */
+  public boolean canFence(String node) {
+    return fencingOption("watchdog-timeout").filter(it -> !it.matches("0+s?")).isPresent()
+        || primitives().stream().anyMatch(primitive -> primitive.canFence(node));
+  }
+
+  /** The attributes that keep a node or resource from failing over, as {@code NAME=VALUE (ID)}. */
+  public List<String> suspensions() {
+    return configuration.all("nvpair").stream()
+        .filter(
+            pair ->
+                isTrue(pair.attribute("value"))
+                    ? pair.attribute("name").matches("maintenance(-mode)?|standby")
+                    : pair.attribute("name").equals("is-managed"))
+        .map(
+            pair ->
+                "%s=%s (%s)"
+                    .formatted(
+                        pair.attribute("name"), pair.attribute("value"), pair.attribute("id")))
+        .toList();
   }
 
   /** The IDs of the location constraints. */
@@ -86,7 +112,10 @@ public record ForeignCib(CibElement configuration) {
 
   private ResourceGroup group(Set<String> ids) {
     List<CibElement> tops =
-        topLevel().stream().filter(top -> ids.contains(top.attribute("id"))).toList();
+        topLevel().stream()
+            .filter(top -> ids.contains(top.attribute("id")))
+            .sorted(Comparator.comparing(top -> reached(top.attribute("id"), orders()).size()))
+            .toList();
     return new ResourceGroup(
         preferred(ids),
         tops.stream()
@@ -105,9 +134,12 @@ public record ForeignCib(CibElement configuration) {
     return configuration.all("rsc_location").stream()
         .filter(location -> ids.contains(top(location.attribute("rsc"))))
         .filter(location -> !location.attribute("id").startsWith("cli-"))
-        .filter(location -> location.attribute("score").matches("\\+?([1-9]\\d*|INFINITY)"))
-        .map(location -> location.attribute("node"))
-        .findFirst();
+        .filter(location -> location.attribute("score").matches("\\+?([1-9]\\d{0,8}|INFINITY)"))
+        .max(
+            Comparator.comparing(
+                location ->
+                    Integer.valueOf(location.attribute("score").replace("INFINITY", "1000000"))))
+        .map(location -> location.attribute("node"));
   }
 
   /** Whether a constraint has resource sets, which the two checks below do not evaluate. */
@@ -134,24 +166,34 @@ public record ForeignCib(CibElement configuration) {
 
   /** Whether mandatory orderings, directly or in a chain, start a resource after the promotion. */
   public boolean startsAfterPromotion(CibPrimitive resource, CibPrimitive drbd) {
-    List<Dependency> mandatory =
-        configuration.all("rsc_order").stream()
-            .filter(
-                it ->
-                    !it.attribute("kind").equals("Optional") && !it.attribute("score").equals("0"))
-            .map(
-                it ->
-                    new Dependency(
-                        top(it.attribute("then")),
-                        top(it.attribute("first")),
-                        it.attribute("first-action").equals("promote")))
-            .toList();
-    return leadsToPrimary(top(resource.id()), top(drbd.id()), mandatory);
+    return leadsToPrimary(top(resource.id()), top(drbd.id()), orders());
+  }
+
+  private List<Dependency> orders() {
+    return configuration.all("rsc_order").stream()
+        .filter(
+            it -> !it.attribute("kind").equals("Optional") && !it.attribute("score").equals("0"))
+        .map(
+            it ->
+                new Dependency(
+                    top(it.attribute("then")),
+                    top(it.attribute("first")),
+                    it.attribute("first-action").equals("promote")))
+        .toList();
   }
 
   private record Dependency(String dependent, String primary, boolean isOnPromotedRole) {}
 
   private static boolean leadsToPrimary(String from, String clone, List<Dependency> dependencies) {
+    List<Dependency> counted =
+        dependencies.stream()
+            .filter(it -> !it.primary().equals(clone) || it.isOnPromotedRole())
+            .toList();
+    return reached(from, counted).contains(clone);
+  }
+
+  /** That resource, and all that it depends on. */
+  private static Set<String> reached(String from, List<Dependency> dependencies) {
     Set<String> reached = new HashSet<>(Set.of(from));
     boolean hasGrown = true;
     while (hasGrown) {
@@ -159,10 +201,9 @@ public record ForeignCib(CibElement configuration) {
           reached.addAll(
               dependencies.stream()
                   .filter(it -> reached.contains(it.dependent()))
-                  .filter(it -> !it.primary().equals(clone) || it.isOnPromotedRole())
                   .map(Dependency::primary)
                   .toList());
     }
-    return reached.contains(clone);
+    return reached;
   }
 }

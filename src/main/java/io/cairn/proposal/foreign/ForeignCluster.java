@@ -3,6 +3,7 @@ package io.cairn.proposal.foreign;
 import io.cairn.engine.drbd.state.ProcDrbd;
 import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.lvm.state.Pv;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +23,12 @@ public record ForeignCluster(List<ForeignServer> servers) {
     return new DrbdConf(resources);
   }
 
+  /** The CIB of a running Pacemaker; otherwise a stored one. */
   public Optional<ForeignCib> cib() {
-    return servers.stream().flatMap(server -> server.cib().stream()).findFirst();
+    return servers.stream()
+        .sorted(Comparator.comparing(server -> !server.runsPacemaker()))
+        .flatMap(server -> server.cib().stream())
+        .findFirst();
   }
 
   public Optional<HeartbeatFiles> heartbeat() {

@@ -5,6 +5,7 @@ import io.cairn.engine.Engine;
 import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.lvm.LvmEngine;
+import io.cairn.engine.network.NicAddress;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.NodeName;
@@ -22,7 +23,8 @@ public final class ForeignProbes implements Engine {
   static final String UNITS = "adopt:units";
   static final String GUESTS = "adopt:guests";
   static final String FSTAB = "adopt:fstab";
-  static final String COROSYNC = "/etc/corosync/corosync.conf";
+  static final String COROSYNC = "adopt:corosync";
+  static final String DEVICES_FILE = "adopt:lvm-devices";
 
   /** The exit status of a probe whose program or file is not installed. */
   static final int ABSENT = 3;
@@ -42,18 +44,25 @@ public final class ForeignProbes implements Engine {
   private static final String DRIFT =
       """
       [ -e /proc/drbd ] || exit 3
-      for name in $(drbdadm sh-resources 2> /dev/null); do
-        drbdadm --dry-run adjust "$name" 2> /dev/null | awk -v name="$name" '{ print name, $2 }'
+      for level in '' --stacked; do
+        for name in $(drbdadm ${level:+"$level"} sh-resources 2> /dev/null); do
+          drbdadm ${level:+"$level"} --dry-run adjust "$name" 2> /dev/null | awk -v name="$name" '{ print name, $2 }'
+        done
       done""";
 
-  // The file is read where Pacemaker does not run. An nvpair's attributes may come in any order.
-  private static final String CIB_QUERY =
+  // with their aliases, such as mysql.service for mariadb.service
+  private static final String ENABLED =
       """
-      file=/var/lib/pacemaker/cib/cib.xml
-      command -v cibadmin > /dev/null && [ -e $file ] || exit 3
-      cib=$(timeout 20 cibadmin --query --scope configuration 2> /dev/null) ||
-        cib=$(CIB_file=$file cibadmin --query --scope configuration) || exit 1
-      printf '%s\\n' "$cib" | sed -E '/ name="[^"]*(pass|secret|key|token|community)[^"]*"/Is/ value="[^"]*"/ value="***"/'""";
+      set --
+      files=$(systemctl list-unit-files --type=service --state=enabled --no-legend) || exit 1
+      for unit in $(printf '%s\\n' "$files" | awk '$1 !~ /@[.]/ { print $1 }'); do set -- "$@" "$unit"; done
+      [ $# = 0 ] || systemctl show --property=Names --value -- "$@" | tr ' ' '\\n' | grep .""";
+
+  // corosync.conf(5) allows the key itself in totem.key
+  private static final String COROSYNC_CONF =
+      """
+      [ -e /etc/corosync/corosync.conf ] || exit 3
+      sed -E '/^[[:space:]]*(#|key[[:space:]]*:)/d' /etc/corosync/corosync.conf""";
 
   // the options of a network file system may contain a password
   private static final String BLOCK_MOUNTS =
@@ -73,19 +82,20 @@ public final class ForeignProbes implements Engine {
   @Override
   public List<Probe> probes(Cluster cluster, NodeName node) {
     List<Probe> probes = new ArrayList<>(LvmEngine.reports());
+    probes.addAll(NicAddress.PROBES);
     probes.addAll(
         List.of(
             DrbdFacts.PROC,
             new Probe(DRBD, DUMP),
             new Probe(DRBD_DRIFT, DRIFT),
-            new Probe(CIB, CIB_QUERY),
+            new Probe(CIB, resource("cib-probe.sh")),
             new Probe(HEARTBEAT, resource("heartbeat-probe.sh")),
             new Probe(ARRAYS, ARRAY_STATES),
-            new Probe(
-                UNITS, "systemctl list-unit-files --type=service --state=enabled --no-legend"),
+            new Probe(UNITS, ENABLED),
             new Probe(GUESTS, resource("guests-probe.sh")),
             new Probe(FSTAB, BLOCK_MOUNTS),
-            Probe.file(COROSYNC)));
+            new Probe(COROSYNC, COROSYNC_CONF),
+            new Probe(DEVICES_FILE, "[ -e /etc/lvm/devices/system.devices ] || exit 3")));
     return probes;
   }
 

@@ -63,29 +63,41 @@ public record ForeignServer(SshTarget ssh, NodeFacts facts) {
 
   /** The CIB; empty if it has no resources, as after the installation of the package. */
   public Optional<ForeignCib> cib() {
-    return ForeignCib.parse(output(ForeignProbes.CIB)).filter(cib -> !cib.primitives().isEmpty());
+    return ForeignCib.parse(output(ForeignProbes.CIB).replaceFirst(".*\n", ""))
+        .filter(cib -> !cib.primitives().isEmpty());
+  }
+
+  /** Whether Pacemaker answered; otherwise the CIB is the one that it stored last. */
+  public boolean runsPacemaker() {
+    return output(ForeignProbes.CIB).startsWith("live");
+  }
+
+  public boolean hasLvmDevicesFile() {
+    return facts.reply(ForeignProbes.DEVICES_FILE).filter(Reply::ok).isPresent();
   }
 
   /** The statements of corosync.conf, without comments and indentation. */
   public List<String> corosync() {
-    return facts
-        .file(ForeignProbes.COROSYNC)
-        .found()
-        .orElse("")
+    return output(ForeignProbes.COROSYNC)
         .lines()
         .map(line -> line.strip().replaceAll("\\s+", " "))
-        .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+        .filter(line -> !line.isEmpty())
         .toList();
   }
 
   /** Heartbeat's configuration; empty unless Heartbeat manages resources itself. */
   public Optional<HeartbeatFiles> heartbeat() {
+    return heartbeatFiles().filter(files -> !files.groups().isEmpty() && !files.usesPacemaker());
+  }
+
+  /** Heartbeat's configuration, also where it only carries Pacemaker's messages. */
+  public Optional<HeartbeatFiles> heartbeatFiles() {
     return Optional.of(
             HeartbeatFiles.parse(
                 heartbeatFile("ha.cf"),
                 heartbeatFile("haresources"),
                 values(ForeignProbes.HEARTBEAT, "resource.d").collect(Collectors.toSet())))
-        .filter(files -> !files.groups().isEmpty() && !files.usesPacemaker());
+        .filter(files -> !files.media().isEmpty());
   }
 
   /** The numbers and methods in Heartbeat's authkeys. */
@@ -111,7 +123,7 @@ public record ForeignServer(SshTarget ssh, NodeFacts facts) {
   }
 
   public boolean startsAtBoot(String service) {
-    return values(ForeignProbes.UNITS, service + ".service").findAny().isPresent();
+    return output(ForeignProbes.UNITS).lines().anyMatch((service + ".service")::equals);
   }
 
   public List<GuestDisk> guestDisks() {

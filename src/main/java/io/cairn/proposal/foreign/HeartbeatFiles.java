@@ -82,6 +82,7 @@ public record HeartbeatFiles(List<List<String>> directives, List<ResourceGroup> 
     return text.replace("\ufeff", "")
         .replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}&&[^\n]]", " ")
         .replaceAll("\\\\ *\n", " ")
+        .replaceAll("(?i)(pass[a-z]*=)[^,:\\s]*", "$1***")
         .lines()
         .map(line -> line.replaceFirst("(^|\\s)#.*", "").strip())
         .filter(line -> !line.isEmpty())
