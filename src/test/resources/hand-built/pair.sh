@@ -1,7 +1,7 @@
 # A pair as the guides of LINBIT and ClusterLabs build it, without Cairn, and with the usual mistakes.
 # The first argument names the stage to run on this node.
 #
-#   raid1 md0 -> vg0 -> webdata -> DRBD web -> ext4, floating IP and a service under Pacemaker
+#   raid1 hdd -> vg0 -> webdata -> DRBD web -> ext4, floating IP and a service under Pacemaker
 #                    -> pool -> files -> DRBD share -> vgshare -> home -> XFS from fstab, and a container
 set -eu
 
@@ -20,14 +20,14 @@ END
 }
 
 storage() {
-  mdadm --create /dev/md0 --run --assume-clean --level=1 --raid-devices=2 /dev/disk/by-id/virtio-hdd1 /dev/disk/by-id/virtio-hdd2
+  mdadm --create /dev/md/hdd --run --assume-clean --level=1 --raid-devices=2 /dev/disk/by-id/virtio-hdd1 /dev/disk/by-id/virtio-hdd2
   cat > /etc/lvm/lvmlocal.conf <<'END'
 devices {
   scan_lvs = 1
   global_filter = [ "r|/dev/sdb1|" ]
 }
 END
-  vgcreate vg0 /dev/md0
+  vgcreate vg0 /dev/md/hdd
   lvcreate --size 128M --name webdata vg0
   lvcreate --size 400M --thinpool pool vg0
   lvcreate --virtualsize 1G --thin --name files vg0/pool
@@ -134,7 +134,7 @@ constraint() { cibadmin --create --scope constraints --xml-text "$1"; }
 # on one node only
 drift() {
   sed -i 's/net { /net { max-buffers 8000; /' /etc/drbd.d/web.res
-  mdadm /dev/md0 --fail /dev/disk/by-id/virtio-hdd2 --remove /dev/disk/by-id/virtio-hdd2
+  mdadm /dev/md/hdd --fail /dev/disk/by-id/virtio-hdd2 --remove /dev/disk/by-id/virtio-hdd2
 }
 
 # the fixes that the findings give
@@ -153,7 +153,7 @@ devices {
 activation { thin_pool_autoextend_threshold = 70 }
 END
   if grep -q '\[U_\]' /proc/mdstat; then
-    mdadm /dev/md0 --add /dev/disk/by-id/virtio-hdd2
+    mdadm /dev/md/hdd --add /dev/disk/by-id/virtio-hdd2
     while grep -q '\[U_\]' /proc/mdstat; do sleep 1; done
   fi
 }

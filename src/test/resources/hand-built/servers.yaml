@@ -7,5 +7,5 @@ networks:
   replication: { subnet: 10.0.254.0/30, interface: eth1 }
   lan:         { subnet: 10.1.0.0/24, interface: eth0 }
 layers:
-  md0: { type: raid1, over: [/dev/disk/by-id/virtio-hdd1, /dev/disk/by-id/virtio-hdd2] }
+  hdd: { type: raid1, over: [/dev/disk/by-id/virtio-hdd1, /dev/disk/by-id/virtio-hdd2] }
 lab: { memory: 768M, disks: { hdd1: 700M, hdd2: 700M } }

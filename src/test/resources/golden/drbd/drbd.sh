@@ -28,7 +28,7 @@ state() {
   [ ! -e /proc/drbd ] || sed -n "s/^ *$minor: //p" /proc/drbd
 }
 
-# When this node was primary is what a split brain is judged by.
+# Records role changes: a split brain is judged by when each node was primary.
 record() {
   mkdir -p "${roles%/*}"
   printf '%s %s\n' "$(date -u +%Y-%m-%dT%H:%M:%SZ)" "$1" >> "$roles"
@@ -36,8 +36,8 @@ record() {
   mv -f "$roles.new" "$roles"
 }
 
-# A volume comes late where LVM looks through its pool first, which takes minutes (thin_check(8)). Without any
-# sign of that it is given up after 90 s; the unit tries again.
+# A volume appears late if LVM checks its pool first, which takes minutes (thin_check(8)). Without any
+# LVM activity the wait ends after 90 s; the unit retries.
 await_disk() {
   tries=0 told=
   while [ ! -b "$1" ] && [ "$tries" -lt 90 ]; do
@@ -49,7 +49,7 @@ await_disk() {
     fi
     sleep 1
   done
-  [ -b "$1" ] || say "$1 is not there"
+  [ -b "$1" ] || say "backing device $1 does not exist"
 }
 
 up() {
@@ -65,13 +65,13 @@ up() {
 
 has_metadata() { drbdmeta --force - v08 "$1" internal get-gi > /dev/null 2>&1 < /dev/null; }
 
-# The disk below was made larger, and this node stopped before DRBD was told: the metadata are where it
-# ended before. drbdmeta of drbd-utils before 9.35 moves them, and the bitmap to a wrong place.
+# The backing device was grown, and this node stopped before DRBD was resized: the metadata is at the former
+# end. drbdmeta of drbd-utils before 9.35 moves it, but puts the bitmap at a wrong offset.
 find_metadata() {
   [ -s "$growing" ] || return 0
   read -r volume size < "$growing"
   case $volume in
-    # it may still grow while this is up
+    # the lower resource may still grow while this one is up
     /dev/drbd*) [ "$(blockdev --getsize64 "$volume")" -gt "$size" ] || return 0 ;;
   esac
   if ! has_metadata "$volume"; then
@@ -86,22 +86,22 @@ find_metadata() {
   rm -f "$growing"
 }
 
-# A volume gets its size back; DRBD never wrote to what it loses.
+# Shrinks a logical volume to its former size; DRBD never wrote to the removed extents.
 take_back() {
-  say "$volume gets its $size bytes back: DRBD was not told yet that it is larger"
-  # newer ones look for a file system at once, and would find the one in DRBD
+  say "shrinking $volume back to $size bytes: it was extended, but DRBD was not resized yet"
+  # newer versions of lvreduce check for a file system, and would find the one inside DRBD
   if lvreduce --help 2>&1 | grep -q -e --fs; then set -- --fs ignore; else set --; fi
   lvreduce --yes --force "$@" --size "${size}b" -- "$volume"
 }
 
-# The resource of a pair keeps the size that its nodes have agreed on, and an array or a partition that of its
-# disks. The kernel is shown the device with the former end, and then told of the new one, before anybody uses
-# what is over it.
+# These cannot shrink: a lower DRBD resource keeps the size that its nodes agreed on, an array or a partition that of its
+# disks. So DRBD attaches a mapping with the former size, which is then grown and resized before the layers over
+# the resource start.
 move_metadata() {
-  say "its metadata move from byte $size of $volume to the end: DRBD was not told yet that it is larger"
+  say "moving the metadata from byte $size of $volume to its end: the device has grown, but DRBD was not resized yet"
   minor=$(drbdadm sh-dev "$resource")
   minor=${minor#/dev/drbd}
-  # what an attempt without its disk has left
+  # clean up after an earlier attempt without the disk
   drbdsetup down "$resource" 2> /dev/null || true
   dmsetup create "$former" --table "0 $((size / 512)) linear $volume 0"
   drbdmeta --force - v08 "/dev/mapper/$former" internal apply-al < /dev/null
@@ -129,8 +129,8 @@ down() {
 
 has_new_mark() { [ -e "$mark" ] && { [ ! -e "$old_mark" ] || [ "$(cat "$mark")" != "$(cat "$old_mark")" ]; }; }
 
-# Without force: refused while the peer is primary, and without up-to-date data. Without the peer DRBD cannot tell: then
-# only where Cairn or Pacemaker has put the mark since the resource came up, not where somebody starts a unit that requires this one.
+# Not forced: DRBD refuses while the peer is primary, and without up-to-date data. Disconnected, DRBD cannot tell: then promote
+# only if Cairn or Pacemaker has set the marker since the resource came up, not if somebody starts a unit that requires this one.
 primary() {
   was=secondary
   case $(state) in
@@ -141,7 +141,7 @@ primary() {
   [ "$was" = primary ] || record primary
 }
 
-# What just unmounted it, or udev, may still hold it open for a moment.
+# A file system that was just unmounted, or udev, may still hold the device open for a moment.
 secondary() {
   case $(state) in *' ro:Primary/'*) ;; *) return 0 ;; esac
   tries=0
@@ -153,8 +153,8 @@ secondary() {
   record secondary
 }
 
-# Brings everything over the resource up again where it was, and only there: without the peer only
-# where an operator said that the peer is dead. Never forces anything.
+# Starts the layers over the resource again, only on the node that was active. Without the peer, only
+# if an operator has declared the peer dead. Never forces anything.
 boot() {
   begun=$(date +%s)
   told=0
@@ -167,8 +167,8 @@ boot() {
       *' ro:Primary/'*) ready=yes ;;
       *' ro:Secondary/Primary '*) give_up 'the other node is primary' ;;
       *' ro:Secondary/Secondary ds:UpToDate/'*) ready=yes ;;
-      # After both lost power it can be either that counts as newer. The other one comes first, if it
-      # claims the resource too; else this one goes on with its data, read from there where need be.
+      # After both lost power, either replica may count as newer. The peer has priority if it also
+      # claims the resource; otherwise this node is promoted, and reads from the peer where necessary.
       'cs:SyncTarget ro:Secondary/Secondary ds:'*'/UpToDate '*)
         behind=$((behind + 1))
         [ "$behind" -lt 20 ] || ready=yes ;;
@@ -176,7 +176,7 @@ boot() {
         if [ "$now" -ge 30 ] && may_start_alone; then ready=yes; fi ;;
     esac
     if [ "$ready" = yes ] && rm -f "$old_mark" && systemctl start "cairn-primary-$resource.service"; then
-      say 'starting what lies over it'
+      say 'starting the layers over the resource'
       exec systemctl start --no-block "cairn-$resource.target"
     fi
     if [ "$now" -ge "$told" ]; then
@@ -187,8 +187,8 @@ boot() {
   done
 }
 
-# Only as long as the other node lacks what was written here since an operator said that it is dead: later
-# it may have taken over in its turn.
+# Only while the peer still lacks the writes made here since an operator declared it dead: after a resync
+# the peer may have taken over itself.
 may_start_alone() {
   ids=$(drbdadm get-gi "$resource/0" < /dev/null) || return 1
   ids=${ids#*:????}
@@ -196,12 +196,12 @@ may_start_alone() {
 }
 
 give_up() {
-  say "$1: it is not started here, and this node no longer claims it"
+  say "$1: not starting the resource, and this node no longer claims it"
   rm -f "$mark"
   exit 0
 }
 
 case $verb in
   up | down | primary | secondary | boot) "$verb" ;;
-  *) echo "unknown: $verb" >&2; exit 64 ;;
+  *) echo "unknown command: $verb" >&2; exit 64 ;;
 esac

@@ -1,8 +1,8 @@
 # Managed by Cairn. Changes here are overwritten; change the cluster file.
 # sh resync.sh before|after thin|any TAG
-# Run by DRBD where this node's copy is the target of a resync (drbd.conf-8.4(5), handlers). TAG is that of what
-# Cairn made in LVM; thin volumes, or any, are snapshotted. It ends with 0 whatever happens: for another status DRBD
-# would give up the connection, and a copy that is not replicated is worse than one without a snapshot.
+# Run by DRBD when this node's replica is the target of a resync (drbd.conf-8.4(5), handlers). TAG is the LVM tag of
+# Cairn's volumes; thin volumes, or any, are snapshotted. Always exits with 0: on any other status DRBD
+# would drop the connection, and a replica that is disconnected is worse than one without a snapshot.
 set -u
 export LC_ALL=C LVM_SUPPRESS_FD_WARNINGS=1
 verb=$1 kind=$2 tag=$3
@@ -11,17 +11,17 @@ limit=20
 
 say() { logger --tag cairn-drbd --priority "daemon.$1" -- "$resource: $2"; }
 
-# What /proc/drbd says of it, on one line: cs:CONNECTION ro:HERE/THERE ds:HERE/THERE ... oos:KIBIBYTES
+# The resource's entry in /proc/drbd, on one line: cs:CONNECTION ro:HERE/THERE ds:HERE/THERE ... oos:KIBIBYTES
 state() { sed -n "/^ *$minor: /{N;s/\n/ /;s/^[^:]*: *//;p;}" /proc/drbd 2> /dev/null; }
 
-# One at a time for each resource: a removal that is late must not meet the next resync.
+# One at a time for each resource: a late removal must not overlap the next resync.
 alone() {
   install -d -m 700 /run/cairn/lock
   exec 9> "/run/cairn/lock/resync-$resource"
   flock --timeout 300 9
 }
 
-# LVM must not look at DRBD's own devices: while this script runs, reading one can wait for its end.
+# LVM must not scan DRBD devices: reading one can block until this handler exits.
 find_volume() {
   names=$(dmsetup splitname --noheadings --separator ' ' --options vg_name,lv_name "${disk#/dev/mapper/}" LVM) || return 1
   # shellcheck disable=SC2086 # two words
@@ -33,7 +33,7 @@ find_volume() {
   hide="devices { filter = [ \"r|^/dev/drbd|\"${own:+, $own} ] }"
 }
 
-# Says why there shall be no snapshot; nothing where there shall be one. Sizes are in KiB.
+# Prints the reason not to take a snapshot, or nothing. Sizes are in KiB.
 why_not() {
   awk -F '|' -v volume="$volume" -v snapshot="$snapshot" -v tag="$tag" -v kind="$kind" -v behind="$behind" '
     { for (i = 1; i <= NF; i++) gsub(/^ +| +$/, "", $i)
@@ -41,25 +41,25 @@ why_not() {
       data_used[$1] = $7; meta_used[$1] = $8; tags[$1] = "," $9 "," }
     END {
       if (!(volume in type)) { print "LVM does not show the volume"; exit }
-      if (!index(tags[volume], "," tag ",")) { print "the volume is not of this cluster"; exit }
-      if (snapshot in type) { print "one is there already, and it is kept: this copy was last consistent then"; exit }
+      if (!index(tags[volume], "," tag ",")) { print "the volume does not belong to this cluster"; exit }
+      if (snapshot in type) { print "one already exists and is kept: it has the last consistent state of this replica"; exit }
       if (type[volume] != "thin") { if (kind == "thin") print "the volume is not thin"; exit }
       p = pool[volume]
       if (!(p in type) || data_used[p] == "" || meta_used[p] == "" || chunk[p] <= 0) {
-        print "how full its pool is, is not known"; exit }
+        print "the usage of the thin pool is unknown"; exit }
       more = behind / 4 * chunk[p]
       mapped = size[volume] * data_used[volume] / 100
       if (more > mapped) more = mapped
       if (size[p] * data_used[p] / 100 + more > size[p] * 0.9) {
-        printf "the pool %s is too full: data %s %%, and up to %d MiB more with it\n", p, data_used[p], more / 1024; exit }
+        printf "the pool %s is too full: data %s %%, and up to %d MiB more with a snapshot\n", p, data_used[p], more / 1024; exit }
       if (meta[p] * meta_used[p] / 100 + more / chunk[p] * 48 / 1024 > meta[p] * 0.9)
         printf "the pool %s is too full: metadata %s %%\n", p, meta_used[p]
     }'
 }
 
 take() {
-  find_volume || { say warning "no snapshot before the resync: $disk is no volume"; return 1; }
-  alone || { say warning 'no snapshot before the resync: the last removal has not ended'; return 1; }
+  find_volume || { say warning "no snapshot before the resync: $disk is not a logical volume"; return 1; }
+  alone || { say warning 'no snapshot before the resync: the previous snapshot is still being removed'; return 1; }
   columns=lv_name,segtype,lv_size,pool_lv,chunk_size,lv_metadata_size,data_percent,metadata_percent,lv_tags
   all=$(lvs --config "$hide" --noheadings --separator '|' --units k --nosuffix --options "$columns" -- "$group" 2>&1 9>&-) || {
     say warning "no snapshot before the resync: $all"
@@ -69,7 +69,7 @@ take() {
   [ -z "$why" ] || { say warning "no snapshot before the resync: $why"; return 1; }
   case $(printf '%s\n' "$all" | sed -n "s/^ *$volume|\([^|]*\)|.*/\1/p") in
     thin) set -- --setactivationskip y ;;
-    # as much room as it could ever need: it cannot become invalid
+    # as large as the origin, so that the snapshot cannot become invalid
     *) set -- --extents 100%ORIGIN ;;
   esac
   said=$(lvcreate --config "$hide" --yes --snapshot "$@" --name "$snapshot" --addtag "$tag" --addtag cairn-snapshot \
@@ -86,16 +86,16 @@ before() {
   behind=${behind%%[!0-9]*}
   case $seen in
     *' ds:Outdated/'* | *' ds:Consistent/'* | *' ds:UpToDate/'*) ;;
-    *) say info "no snapshot before the resync: this copy is not consistent (${seen:-unknown})"; return 0 ;;
+    *) say info "no snapshot before the resync: this replica is not consistent (${seen:-unknown})"; return 0 ;;
   esac
   [ "${behind:-0}" -gt 0 ] || return 0
   at=$(mktemp -d /run/cairn-resync.XXXXXX) || return 0
   : > "$at/running"
-  # whoever moves the file away first has the say whether it was in time
+  # whichever process renames the file first decides whether the snapshot was in time
   (
     if take; then
       if mv "$at/running" "$at/done"; then
-        say notice "$group/$snapshot has the last consistent state of this copy while it is resynced"
+        say notice "$group/$snapshot has the last consistent state of this replica during the resync"
       else
         lvremove --config "$hide" --yes -- "$group/$snapshot" 9>&-
       fi
@@ -106,25 +106,25 @@ before() {
   while [ -e "$at/running" ]; do
     left=$((left - 1))
     if [ "$left" -lt 0 ] && mv "$at/running" "$at/late" 2> /dev/null; then
-      say warning "no snapshot before the resync: LVM did not make one within $limit s"
+      say warning "no snapshot before the resync: LVM did not create one within $limit s"
     fi
     sleep 0.2
   done
 }
 
-# Only what this script took, and only while this copy is good without it.
+# Removes only a snapshot that this script took, and only while this replica is UpToDate.
 remove() {
   find_volume && alone || return 0
   tags=$(lvs --config "$hide" --noheadings --options lv_tags -- "$group/$snapshot" 9>&-) || return 0
   case ,$(printf '%s' "$tags" | tr -d ' '), in *,cairn-before-resync,*) ;; *) return 0 ;; esac
   case $(state) in
     *' ds:UpToDate/'*) ;;
-    *) say warning "$group/$snapshot is kept: this copy is not up to date"; return 0 ;;
+    *) say warning "$group/$snapshot is kept: this replica is not up to date"; return 0 ;;
   esac
   if said=$(lvremove --config "$hide" --yes -- "$group/$snapshot" 2>&1 9>&-); then
-    say notice "$group/$snapshot is removed: the resync has ended"
+    say notice "$group/$snapshot was removed: the resync has finished"
   else
-    say warning "$group/$snapshot is left: $said"
+    say warning "$group/$snapshot could not be removed: $said"
   fi
 }
 

@@ -1,7 +1,7 @@
 # Managed by Cairn. Changes here are overwritten; change the cluster file.
 # sh lvm.sh activate|deactivate|boot|later GROUP DEVICE...
-# Run by the units cairn-vg-GROUP.service: 'boot' for a group that is always there, the others for one over DRBD.
-# The devices are those that the group has to lie on.
+# Run by the units cairn-vg-GROUP.service: 'boot' for a volume group that is always active, the others for one over DRBD.
+# The devices are the expected physical volumes.
 set -eu
 export LC_ALL=C LVM_SUPPRESS_FD_WARNINGS=1
 verb=$1 group=$2
@@ -11,7 +11,7 @@ say() { printf '%s: %s\n' "$group" "$*"; }
 
 nodes() { while read -r device; do readlink -f "$device"; done | sort; }
 
-# What LVM warns of in that file, where it is this group or one of its devices: it warns of all others, too.
+# Prints the warnings in that file that concern this volume group or its devices: LVM also warns about all others.
 warnings() {
   grep -q WARNING "$1" || return 0
   said=$1
@@ -23,12 +23,12 @@ warnings() {
 }
 
 switch_on() {
-  say 'LVM activates its volumes; for thin pools with many snapshots that can take half an hour'
+  say 'activating the logical volumes; for thin pools with many snapshots that can take half an hour'
   vgchange --activate y "$@" -- "$group" || return 1
   udevadm settle --timeout=30 || true
 }
 
-# The disk below DRBD shows the same group: written to there, the other node would never know.
+# DRBD's backing disk shows the same volume group, and writes to that disk would not be replicated.
 activate() {
   udevadm settle --timeout=30 || true
   beside=$(mktemp)
@@ -46,14 +46,14 @@ activate() {
   [ $(($(date +%s) - begun)) -lt 60 ] || start_target
 }
 
-# At boot the target wants this and what lies over it at once: that has given up on its device by now.
+# At boot the target starts this unit and the layers over it together: those have timed out on their devices by now.
 start_target() {
   target=$(systemctl show --property=PartOf --value -- "cairn-vg-$group.service")
   [ -z "$(systemctl show --property=Job --value -- "$target")" ] || systemctl start --no-block -- "$target"
 }
 
-# What was just unmounted, or udev, may still hold a volume open for a moment. Where the device
-# below is gone LVM cannot say anything of the group: then its mapped devices tell.
+# A file system that was just unmounted, or udev, may still hold a volume open for a moment. If the physical
+# volume is gone, LVM cannot report on the volume group: then its device-mapper devices are checked.
 deactivate() {
   mapped=/dev/mapper/$(printf '%s' "$group" | sed 's/-/--/g')-
   tries=0
@@ -69,14 +69,14 @@ is_whole() {
   missing=$(vgs --noheadings --options vg_missing_pv_count -- "$group" 2> /dev/null) && [ "$missing" -eq 0 ]
 }
 
-# What it waits for, in words.
+# Names the missing devices, for a message.
 absent() {
   gone=
   for device in "$@"; do [ -b "$device" ] || gone="$gone $device"; done
-  echo "${gone:- one of its devices, which LVM does not find}"
+  echo "${gone:- one of its devices, which LVM cannot find}"
 }
 
-# What lies on it waits for this, so it ends: without a device after a minute, with what is whole.
+# The layers above wait for this unit, so it must finish: with a device missing, it activates the complete volumes after a minute.
 boot() {
   begun=$(date +%s)
   tries=0
@@ -90,8 +90,8 @@ boot() {
     [ $(($(date +%s) - begun)) -lt 60 ] || resume
     return 0
   fi
-  if is_whole; then why='LVM failed'; else why="without$(absent "$@")"; fi
-  say "$why: only volumes that are whole are activated now, the others when they can be"
+  if is_whole; then why='LVM failed'; else why="missing$(absent "$@")"; fi
+  say "$why: activating only the complete volumes now, and the others as soon as possible"
   switch_on --activationmode degraded || true
   resume
   systemd-run --quiet --collect --unit="cairn-later-$group" /bin/sh "$0" later "$group" "$@" || true
@@ -101,16 +101,16 @@ later() {
   pause=15
   until is_whole && switch_on; do
     sleep "$pause"
-    # a disk that answers again is looked at again: LVM remembers where it has found nothing (lvm.conf(5), "hints")
+    # rescan for a disk that has come back: LVM remembers the devices on which it found nothing (lvm.conf(5), "hints")
     pvscan --cache > /dev/null 2>&1 || true
-    # a pool that fails is checked anew each time
+    # each attempt repeats the check of a pool that fails
     ! is_whole || pause=600
   done
   resume
 }
 
-# Systemd waits 90 s for a device (systemd-system.conf(5), DefaultDeviceTimeoutSec=): what lies over the group
-# has given up by now. Only what starts at boot is started.
+# systemd waits 90 s for a device (systemd-system.conf(5), DefaultDeviceTimeoutSec=): the units over the volume group
+# have timed out by now. Only enabled units are started.
 resume() {
   for unit in $(over "cairn-vg-$group.service" | sort -u); do
     [ "$(systemctl is-enabled -- "$unit" 2> /dev/null)" != enabled ] || systemctl start --no-block -- "$unit"
@@ -132,5 +132,5 @@ over() {
 
 case $verb in
   activate | deactivate | boot | later) "$verb" "$@" ;;
-  *) echo "unknown: $verb" >&2; exit 64 ;;
+  *) echo "unknown command: $verb" >&2; exit 64 ;;
 esac

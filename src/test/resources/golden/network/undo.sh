@@ -4,10 +4,10 @@ export LC_ALL=C PATH=/usr/sbin:/usr/bin:/sbin:/bin
 [ -e /var/lib/cairn/network/armed ] || exit 0
 set -- /etc/network/interfaces.d/cairn-lan /etc/network/interfaces
 kept() { echo "/var/lib/cairn/network/before/$(echo "$1" | tr / +)"; }
-# hidden, for ifupdown must not read it
+# a hidden file, because ifupdown must not read it
 beside() { echo "${1%/*}/.${1##*/}.cairn-before"; }
 later() {
-  echo "$1 could not be put back: this is tried again in 90 seconds" >&2
+  echo "$1 could not be restored: retrying in 90 seconds" >&2
   shift
   for path; do rm -f "$(beside "$path")"; done
   systemctl --no-block restart -- cairn-network-undo.timer
@@ -18,7 +18,7 @@ for path; do
   if [ -e "$(kept "$path")" ]; then cp -p "$(kept "$path")" "$(beside "$path")"
   elif [ -e "${path%/*}" ]; then touch "$(beside "$path")"; fi || later "$path" "$@"
 done
-# after a reboot nothing of the change runs any more, and nothing of the network yet
+# after a reboot the change is no longer in effect, and the network is not up yet
 live=yes
 [ "$(cat /var/lib/cairn/network/armed)" = "$(cat /proc/sys/kernel/random/boot_id)" ] ||
   systemctl --quiet is-active network-pre.target || live=no
@@ -49,5 +49,5 @@ done
 fi
 [ -z "$left" ] || later "$left" "$@"
 rm -f /var/lib/cairn/network/armed
-[ -z "$missing" ] || { echo 'the files are as before, but not every interface came up' >&2; exit 1; }
-echo 'the network is as it was before'
+[ -z "$missing" ] || { echo 'the configuration files were restored, but not every interface came up' >&2; exit 1; }
+echo 'the previous network configuration was restored'

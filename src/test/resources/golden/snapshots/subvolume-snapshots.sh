@@ -6,18 +6,18 @@ kind=$1 layer=$2 mount=$3 device=$4
 shift 4
 set -eu
 export LC_ALL=C
-# what is begun is ended: systemd tells only this shell to stop
+# a running command is allowed to finish: systemd signals only this shell
 trap 'exit 1' HUP INT TERM
 status=0
 
 fail() { echo "$*" >&2; status=1; }
 die() { fail "$@"; exit 1; }
 
-# Nothing changes in the midst of what Cairn does; Cairn waits as long as one command takes.
+# Changes nothing while a Cairn command holds the node lock; Cairn waits for at most one such change.
 change() {
   code=0
   flock --shared --nonblock --close --conflict-exit-code 75 /run/cairn/lock/cairn.lock "$@" || code=$?
-  [ "$code" != 75 ] || { echo 'Cairn is at work on this node: left for the next time'; exit "$status"; }
+  [ "$code" != 75 ] || { echo 'a Cairn command is running on this node: postponed until the next run'; exit "$status"; }
   return "$code"
 }
 
@@ -25,15 +25,15 @@ stamp() { date --utc --date="@$1" +%Y%m%dT%H%M%SZ; }
 
 earlier() { expr "$1" '<' "$2" > /dev/null; }
 
-# Whether this period of $2 seconds has no snapshot, the last one being $1: that came along when the
-# layer moved. Periods begin at the same times everywhere, a week on Monday; 345600 is the first
-# one of 1970.
+# Whether the current period of $2 seconds has no snapshot yet. $1 is the latest one, which may have been taken on
+# another node. Periods begin at the same times on all nodes, a week on Monday; 345600 is the first
+# Monday of 1970.
 is_due() {
   [ -n "$1" ] || return 0
   begun=$(stamp $((now - (now - 345600) % $2))) || exit 1
   ends=$(stamp $((now + $2))) || exit 1
   if earlier "$ends" "${1##*-}"; then
-    fail "no snapshot: $1 is of the future. Is the clock right? If it is, delete that one with 'cairn snapshot delete'."
+    fail "no snapshot: $1 is dated in the future. If the clock is correct, delete that snapshot with 'cairn snapshot delete'."
     return 1
   fi
   earlier "${1##*-}" "$begun"
@@ -42,12 +42,12 @@ is_due() {
 registry=/var/lib/lxc
 snapshots=$mount/.cairn/snapshots/$layer
 marks=$mount/.cairn/schedules/$layer
-# by another name until it is whole
+# a temporary name until the snapshot set is complete
 fresh=$snapshots/.of-schedule
 frozen=
 
 thaw() {
-  for name in $frozen; do lxc-unfreeze --lxcpath="$registry" --name="$name" || fail "$name stays frozen"; done
+  for name in $frozen; do lxc-unfreeze --lxcpath="$registry" --name="$name" || fail "$name could not be unfrozen"; done
   frozen=
 }
 trap thaw EXIT
@@ -59,7 +59,7 @@ is_subvolume() {
 
 is_read_only() { is_subvolume "$1" && [ "$(btrfs property get -ts "$1" ro)" = ro=true ]; }
 
-# The file system is the one meant and in use here.
+# Checks that the expected file system is mounted on this node.
 look() {
   source=$(findmnt --noheadings --nofsroot --first-only --output SOURCE --mountpoint "$mount") ||
     die "nothing is mounted at $mount"
@@ -79,27 +79,27 @@ of_schedule() {
   done | sort
 }
 
-# Of a full Btrfs nothing can be deleted any more once snapshots hold what it is full of.
+# On a full Btrfs, deleting files frees no space once snapshots reference their data.
 has_room() {
   used=$(df --output=pcent -- "$mount" | tail -n 1 | tr -d ' %') || return 1
-  [ "$used" -lt 95 ] || { fail "$mount is too full: $used %, the most is 95 %"; return 1; }
+  [ "$used" -lt 95 ] || { fail "$mount is too full: $used %, the limit is 95 %"; return 1; }
 }
 
 of_container() {
   root=$mount/lxc/$layer/rootfs
-  is_subvolume "$root" || { fail "$root is no subvolume"; return 1; }
+  is_subvolume "$root" || { fail "$root is not a subvolume"; return 1; }
   inner=$(btrfs subvolume list -o "$root") || return 1
-  [ -z "$inner" ] || { fail "subvolumes lie within $layer, which a snapshot would leave out: $inner"; return 1; }
+  [ -z "$inner" ] || { fail "$layer contains nested subvolumes, which a snapshot would omit: $inner"; return 1; }
   btrfs subvolume snapshot -r -- "$root" "$snapshots/$1"
 }
 
-# All at one moment: every container that runs is frozen while they are taken.
+# For one point in time, every running container is frozen while the snapshots are taken.
 of_filesystem() {
   [ "$(findmnt --noheadings --first-only --output FSROOT --mountpoint "$mount")" = / ] ||
     { fail "only a part of the file system is mounted at $mount"; return 1; }
   others=$(btrfs subvolume list "$mount") || return 1
   others=$(printf '%s\n' "$others" | sed 's/^.* path //' | grep --invert-match -e '^\.cairn/' -e '^lxc/[^/]*/rootfs$' || true)
-  [ -z "$others" ] || { fail "there are subvolumes that a snapshot would leave out: $others"; return 1; }
+  [ -z "$others" ] || { fail "there are subvolumes that a snapshot would omit: $others"; return 1; }
   clear "$fresh" && mkdir --parents -- "$fresh/lxc" || return 1
   for root in "$mount"/lxc/*/rootfs; do
     name=${root%/rootfs} name=${name##*/}
@@ -117,18 +117,18 @@ of_filesystem() {
   mv --no-target-directory -- "$fresh" "$snapshots/$1"
 }
 
-# Only read-only subvolumes, and their directories. "top" goes first: without it, no restore accepts the rest.
+# Deletes only read-only subvolumes and their directories. "top" goes first: without it, no restore accepts the rest.
 clear() {
   for each in "$1/top" "$1"/lxc/* "$1"; do
     [ -d "$each" ] && is_subvolume "$each" || continue
-    is_read_only "$each" || { fail "$each can be written to: it is no snapshot"; return 1; }
+    is_read_only "$each" || { fail "$each is writable, so it is not a snapshot"; return 1; }
     btrfs subvolume delete -- "$each" || return 1
   done
   [ ! -e "$1/lxc" ] || rmdir -- "$1/lxc" || return 1
   [ ! -e "$1" ] || rmdir -- "$1"
 }
 
-# The mark first: cut off here, it is one of nothing, and taken away the next time.
+# The marker is written first: after an interruption it is orphaned, and the next run removes it.
 take_now() {
   install --directory --mode=0700 -- "$mount/.cairn" "$mount/.cairn/snapshots" "$snapshots" "$mount/.cairn/schedules" "$marks" || return 1
   for mark in "$marks"/*; do
@@ -138,10 +138,10 @@ take_now() {
   "of_$kind" "every-$1-$stamp"
 }
 
-# Holds off what Cairn does as long as it takes; nothing that it starts goes on behind it.
+# Runs a command under the node lock, which blocks Cairn meanwhile; nothing that the command starts outlives it.
 alone() {
   exec 9>> /run/cairn/lock/cairn.lock
-  flock --shared --nonblock 9 || { echo 'Cairn is at work on this node: left for the next time'; exit "$status"; }
+  flock --shared --nonblock 9 || { echo 'a Cairn command is running on this node: postponed until the next run'; exit "$status"; }
   code=0
   "$@" || code=$?
   thaw
@@ -151,7 +151,7 @@ alone() {
 
 take() { has_room && alone take_now "$1"; }
 
-delete() { alone delete_now "$1" || fail "$1 is still there"; }
+delete() { alone delete_now "$1" || fail "$1 could not be deleted"; }
 
 delete_now() { clear "$snapshots/$1" && rm --force -- "$marks/$1"; }
 

@@ -112,7 +112,13 @@ final class StorageLayers {
             .map(path -> path.replaceFirst(".*[/:]", ""))
             .filter(LayerName::isValid)
             .findFirst()
-            .orElse(device.path().substring("/dev/".length()));
+            .orElse("");
+    if (name.isEmpty() || name.matches("md\\d+")) {
+      draft.leave(
+          "%s %s (an array without a name is treated as a disk)"
+              .formatted(device.type(), device.path()));
+      return Optional.empty();
+    }
     List<String> members =
         device.parents().stream().map(member -> describe(server, member)).toList();
     return add(server, "md " + name, name, new Found(device.type(), members, List.of()));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
 
 import io.cairn.Golden;
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
@@ -409,7 +410,10 @@ class RaidEngineTest {
     assertThat(ENGINE.check(stack.context()))
         .singleElement()
         .asString()
-        .contains("RAID-13", "/dev/md127 of " + A + ", " + B, "mdadm --stop /dev/md127");
+        .contains(
+            Code.RAID_NO_MEMBER_READABLE.name(),
+            "/dev/md127 of " + A + ", " + B,
+            "mdadm --stop /dev/md127");
   }
 
   /** Superblocks of the format 0.90 have no name: its data are all there. */

@@ -130,10 +130,7 @@ public record LostCacheDevice(VgLayers layers, NodeName node, Context context, L
         there.get().shape().kind() == Cache.Kind.DM_CACHE
             && !there.get().isOtherThan(Cache.Mode.WRITETHROUGH)
             && (there.get().volume().cache().isPresent()
-                || volume
-                    .cache()
-                    .filter(cache -> cache.mode() == Cache.Mode.WRITETHROUGH)
-                    .isPresent());
+                || volume.cache().filter(cache -> cache.mode() == Cache.Mode.WRITEBACK).isEmpty());
     if (!there.get().isOurs()) {
       return Optional.of("the cache of " + volume.name() + " was not created by Cairn");
     }

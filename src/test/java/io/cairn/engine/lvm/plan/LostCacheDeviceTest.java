@@ -107,7 +107,9 @@ class LostCacheDeviceTest {
     UnaryOperator<String> inactive =
         lvs -> lvs.replaceAll("\"cache_total_blocks\":\"\\d+\"", "\"cache_total_blocks\":\"\"");
     assertThat(loss(lost(inactive))).isInstanceOf(LvmEngine.Loss.Bearable.class);
-    String writeback = Nodes.APPLIED.replace("writethrough", "writeback");
+    String writeback =
+        Nodes.APPLIED.replace("writethrough", "writeback").replace(SSD, "ssd")
+            + "ssd: { type: raid1, over: [/dev/disk/by-id/virtio-s1, /dev/disk/by-id/virtio-s2], nodes: [n1] }\n";
     assertThat(loss(lost(writeback, inactive))).isInstanceOf(LvmEngine.Loss.Final.class);
   }
 
