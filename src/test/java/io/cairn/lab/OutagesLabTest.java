@@ -6,6 +6,7 @@ import io.cairn.lab.Program.Said;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,16 +18,25 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * examples/ha.yaml, with PostgreSQL: each outage starts from the same checkpoint. All of them; two
- * with {@code -Dcairn.turn=NUMBER}; some with {@code -Dcairn.outage=WORDS}.
+ * with {@code -Dcairn.turn=NUMBER}; some with {@code -Dcairn.outage=REGEX}. {@code
+ * -Dcairn.bmcs=false} leaves only the watchdogs, and {@code -Dcairn.seed=N} begins the random
+ * sequences at that seed.
  */
 @Tag("lab")
 @Tag("outages")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OutagesLabTest {
+  private static final boolean HAS_BMCS =
+      Boolean.parseBoolean(System.getProperty("cairn.bmcs", "true"));
+  private static final int SEQUENCES = 30;
+
   private final Program program;
 
   OutagesLabTest() throws IOException {
-    program = Program.ofCopy("examples/ha.yaml");
+    program =
+        Program.ofCopy(
+            "examples/ha.yaml",
+            text -> HAS_BMCS ? text : text.replaceAll("fence: \\[.*", "fence: watchdog"));
   }
 
   @BeforeAll
@@ -49,19 +59,22 @@ class OutagesLabTest {
     for (String drill :
         "power address freeze nic broken standby board isolate reboot corosync full witness disk"
             .split(" ")) {
-      all.add(Named.of(drill, () -> drill(drill)));
+      if (HAS_BMCS || !drill.equals("board")) {
+        all.add(Named.of(drill, () -> drill(drill)));
+      }
     }
     all.add(Named.of("both lose power, one comes back", this::oneComesBack));
     all.add(Named.of("the stale one comes back", this::theStaleOneComesBack));
     String turn = System.getProperty("cairn.turn", "");
-    all.add(Named.of("random", () -> random(turn.isEmpty() ? "1" : turn, turn.isEmpty() ? 30 : 1)));
+    int first = turn.isEmpty() ? Integer.getInteger("cairn.seed", 1) : Integer.parseInt(turn);
+    all.add(Named.of("random", () -> random(first, turn.isEmpty() ? SEQUENCES : first)));
     if (!turn.isEmpty()) {
       return IntStream.range(0, 2)
           .mapToObj(i -> all.get((Integer.parseInt(turn) + i) % all.size()))
           .toList();
     }
-    String words = System.getProperty("cairn.outage", "");
-    return all.stream().filter(outage -> outage.getName().contains(words)).toList();
+    Pattern wanted = Pattern.compile(System.getProperty("cairn.outage", ""));
+    return all.stream().filter(outage -> wanted.matcher(outage.getName()).find()).toList();
   }
 
   @ParameterizedTest(name = "{0}")
@@ -77,10 +90,9 @@ class OutagesLabTest {
         .contains("db at 10.1.0.30, from arbiter: downtime");
   }
 
-  private void random(String firstSeed, int count) {
-    for (int i = 0; i < count; i++) {
-      String seed = Integer.toString(Integer.parseInt(firstSeed) + i);
-      program.cairn("drill", "--random", "1", "--seed", seed, "--lab").exits(0);
+  private void random(int firstSeed, int lastSeed) {
+    for (int seed = firstSeed; seed <= lastSeed; seed++) {
+      program.cairn("drill", "--random", "1", "--seed", Integer.toString(seed), "--lab").exits(0);
     }
   }
 
@@ -88,7 +100,7 @@ class OutagesLabTest {
     sql("db1", "insert into t values (1)");
     power("off", "db2");
     power("off", "db1");
-    program.cairn("lab", "board", "fail", "db2").exits(0);
+    failBmc("db2");
     power("on", "db1");
     program.cairnUntil(said -> said.text().contains("cairn failover r0 db1\n"), "status", "--lab");
     program.cairn("failover", "r0", "db1", "--lab", "--yes").exits(0);
@@ -97,8 +109,8 @@ class OutagesLabTest {
 
   /** db2 and the witness are a quorum, and db2 has never heard of its ban. */
   private void theStaleOneComesBack() {
-    program.cairn("lab", "board", "fail", "db1").exits(0);
-    program.cairn("lab", "board", "fail", "db2").exits(0);
+    failBmc("db1");
+    failBmc("db2");
     power("off", "db2");
     sql("db1", "insert into t values (1)");
     power("off", "db1");
@@ -114,6 +126,12 @@ class OutagesLabTest {
     String active =
         program.on("db1", "drbdadm role r0").text().startsWith("Primary") ? "db1" : "db2";
     assertThat(sql(active, "select count(*) from t")).as(healthy.text()).isEqualTo("1");
+  }
+
+  private void failBmc(String node) {
+    if (HAS_BMCS) {
+      program.cairn("lab", "bmc", "fail", node).exits(0);
+    }
   }
 
   private void power(String wish, String node) {
