@@ -19,14 +19,11 @@ resource $1 {
 END
 }
 
+reject() { printf 'devices {\n  scan_lvs = 1\n  global_filter = [ "r|%s|" ]\n}\n' "$1" > /etc/lvm/lvmlocal.conf; }
+
 storage() {
   mdadm --create /dev/md/hdd --run --assume-clean --level=1 --raid-devices=2 /dev/disk/by-id/virtio-hdd1 /dev/disk/by-id/virtio-hdd2
-  cat > /etc/lvm/lvmlocal.conf <<'END'
-devices {
-  scan_lvs = 1
-  global_filter = [ "r|/dev/sdb1|" ]
-}
-END
+  reject /dev/vg0/files
   vgcreate vg0 /dev/md/hdd
   lvcreate --size 128M --name webdata vg0
   lvcreate --size 400M --thinpool pool vg0
@@ -92,6 +89,7 @@ END
 resources() {
   until crm_node --quorum 2> /dev/null | grep -qx 1 && crmadmin --dc_lookup > /dev/null 2>&1; do sleep 2; done
   crm_attribute --name stonith-enabled --update false
+  crm_attribute --type op_defaults --name timeout --update 180s
   cibadmin --replace --scope resources --xml-pipe <<'END'
 <resources>
   <clone id="WebData-clone">
@@ -107,7 +105,7 @@ resources() {
     <meta_attributes id="WebSite-meta"><nvpair id="WebSite-role" name="target-role" value="Stopped"/></meta_attributes>
     <primitive id="WebFS" class="ocf" provider="heartbeat" type="Filesystem">
       <instance_attributes id="WebFS-set">
-        <nvpair id="WebFS-device" name="device" value="/dev/drbd/by-res/web/0"/>
+        <nvpair id="WebFS-device" name="device" value="/dev/drbd3"/>
         <nvpair id="WebFS-directory" name="directory" value="/srv/www"/>
         <nvpair id="WebFS-fstype" name="fstype" value="ext4"/>
       </instance_attributes>
@@ -126,13 +124,14 @@ END
   constraint '<rsc_location id="cli-prefer-WebSite" rsc="WebSite" role="Started" node="alice" score="INFINITY"/>'
   until drbdadm role web | grep -q ^Primary; do sleep 2; done
   crm_resource --resource WebSite --meta --delete-parameter target-role
-  until systemctl --quiet is-active shop.service; do sleep 2; done
+  until crm_resource --resource Shop --locate 2> /dev/null | grep -q 'is running on'; do sleep 2; done
 }
 
 constraint() { cibadmin --create --scope constraints --xml-text "$1"; }
 
 # on one node only
 drift() {
+  reject /dev/sdb1
   sed -i 's/net { /net { max-buffers 8000; /' /etc/drbd.d/web.res
   mdadm /dev/md/hdd --fail /dev/disk/by-id/virtio-hdd2 --remove /dev/disk/by-id/virtio-hdd2
 }
@@ -145,13 +144,8 @@ repair_node() {
   sed -i 's/noatime,nofail/noatime,noauto/' /etc/fstab
   sed -i 's/lxc.start.auto = 1/lxc.start.auto = 0/' /var/lib/lxc/wiki/config
   systemctl disable shop.service drbd.service
-  cat > /etc/lvm/lvmlocal.conf <<'END'
-devices {
-  scan_lvs = 1
-  global_filter = [ "r|/dev/vg0/files|" ]
-}
-activation { thin_pool_autoextend_threshold = 70 }
-END
+  reject /dev/vg0/files
+  echo 'activation { thin_pool_autoextend_threshold = 70 }' >> /etc/lvm/lvmlocal.conf
   if grep -q '\[U_\]' /proc/mdstat; then
     mdadm /dev/md/hdd --add /dev/disk/by-id/virtio-hdd2
     while grep -q '\[U_\]' /proc/mdstat; do sleep 1; done

@@ -56,15 +56,24 @@ final class StorageLayers {
     for (ForeignServer server : cluster.servers()) {
       volumes(server)
           .filter(volume -> volume.visibility() == Lv.Visibility.VISIBLE)
-          .filter(
-              volume ->
-                  cluster
-                      .resourceBelowGroup(volume.group())
-                      .filter(it -> it.name().equals(resource))
-                      .isPresent())
+          .filter(volume -> groupsOn(resource, server).contains(volume.group()))
           .forEach(volume -> volume(server, volume));
     }
     write("on " + resource, 1);
+  }
+
+  /** Without a filter the secondary sees these groups too, but on the backing disk. */
+  private List<String> groupsOn(String resource, ForeignServer server) {
+    return server.lvm().physicalVolumes().found().stream()
+        .flatMap(List::stream)
+        .filter(
+            pv ->
+                cluster
+                    .resourceBelow(pv.path())
+                    .filter(it -> it.name().equals(resource))
+                    .isPresent())
+        .flatMap(pv -> pv.group().stream())
+        .toList();
   }
 
   /** The layer or disk that stands for a backing disk; only after {@link #addBelow}. */

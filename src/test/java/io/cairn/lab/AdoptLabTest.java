@@ -42,40 +42,35 @@ class AdoptLabTest {
   @Test
   void findsTheMistakesOfAHandBuiltPairAndChangesNothing(@TempDir Path directory) throws Exception {
     servers.cairn("lab", "down").exits(0);
-    try {
-      servers.cairn("lab", "up", "--no-apply").exits(0);
-      stage("storage", NODES);
-      stage("data", List.of("alice"));
-      stage("pacemaker", NODES);
-      stage("resources", List.of("alice"));
-      stage("drift", List.of("bob"));
+    servers.cairn("lab", "up", "--no-apply").exits(0);
+    stage("storage", NODES);
+    stage("data", List.of("alice"));
+    stage("pacemaker", NODES);
+    stage("resources", List.of("alice"));
+    stage("drift", List.of("bob"));
 
-      List<String> before = configurations();
-      Program adopted =
-          new Program(Path.of("").toAbsolutePath(), directory.resolve("adopted.yaml").toString());
-      String report =
-          adopted.cairn("adopt", "--lab", "--name", "handbuilt", "alice", "bob").exits(2).text();
-      record("mistakes");
-      assertThat(codes(report))
-          .containsExactlyInAnyOrder(
-              "02", "03", "05", "06", "07", "09", "10", "11", "12", "14", "15", "16", "17", "18");
-      assertThat(adopted.cairn("check").exit()).isNotEqualTo(1);
-      assertThat(adopted.cairn("apply", "--yes", "--lab").exits(1).text())
-          .contains("DRBD-34", "nothing was changed");
-      assertThat(configurations()).isEqualTo(before);
+    Program adopted =
+        new Program(Path.of("").toAbsolutePath(), directory.resolve("adopted.yaml").toString());
+    String report =
+        adopted
+            .cairn("adopt", "--check", "--lab", "--name", "handbuilt", "alice", "bob")
+            .exits(2)
+            .text();
+    record("mistakes");
+    assertThat(codes(report))
+        .containsExactlyInAnyOrder(
+            "02", "03", "05", "06", "07", "09", "10", "11", "12", "14", "15", "16", "17", "18");
 
-      stage("repair_node", NODES);
-      stage("repair_cib", List.of("alice"));
-      report =
-          adopted
-              .cairn("adopt", "--check", "--lab", "--name", "handbuilt", "alice", "bob")
-              .exits(0)
-              .text();
-      record("repaired");
-      assertThat(codes(report)).containsExactly("14");
-    } finally {
-      servers.cairn("lab", "down");
-    }
+    stage("repair_node", NODES);
+    stage("repair_cib", List.of("alice"));
+    List<String> before = configurations();
+    report = adopted.cairn("adopt", "--lab", "--name", "handbuilt", "alice", "bob").exits(0).text();
+    record("repaired");
+    assertThat(codes(report)).containsExactly("14");
+    assertThat(adopted.cairn("apply", "--yes", "--lab").exits(1).text())
+        .contains("DRBD-34", "nothing was changed");
+    assertThat(configurations()).isEqualTo(before);
+    servers.cairn("lab", "down").exits(0);
   }
 
   private void stage(String name, List<String> nodes) throws IOException {

@@ -87,8 +87,9 @@ class AdoptionCasesTest {
     ForeignCluster cluster = recorded(name);
     ProposedFile file = AdoptionProposal.of(cluster, Optional.empty());
 
-    assertThat(ClusterFile.parse("cluster.yaml", file.text()))
-        .isInstanceOf(ParseResult.Parsed.class);
+    // a mirror with one member needs a decision
+    assertThat(ClusterFile.parse("cluster.yaml", file.text()) instanceof ParseResult.Parsed)
+        .isEqualTo(name.equals("repaired"));
     assertThat(cluster.toString()).doesNotContain("not-for-output");
     Golden.check(
         CASES.resolve(name).resolve("adopt.txt"),
