@@ -50,13 +50,17 @@ public final class ForeignProbes implements Engine {
         done
       done""";
 
-  // with their aliases, such as mysql.service for mariadb.service
+  // With their aliases, such as mysql.service for mariadb.service. Not by list-unit-files, which
+  // keeps systemd busy for seconds.
   private static final String ENABLED =
       """
       set --
-      files=$(systemctl list-unit-files --type=service --state=enabled --no-legend) || exit 1
-      for unit in $(printf '%s\\n' "$files" | awk '$1 !~ /@[.]/ { print $1 }'); do set -- "$@" "$unit"; done
-      [ $# = 0 ] || systemctl show --property=Names --value -- "$@" | tr ' ' '\\n' | grep .""";
+      for link in /etc/systemd/system/*.target.wants/*.service; do
+        [ ! -e "$link" ] || set -- "$@" "${link##*/}"
+      done
+      [ $# != 0 ] || exit 0
+      names=$(systemctl show --property=Names --value -- "$@") || exit 1
+      printf '%s\\n' "$names" | tr ' ' '\\n' | sed '/^$/d'""";
 
   // corosync.conf(5) allows the key itself in totem.key
   private static final String COROSYNC_CONF =
