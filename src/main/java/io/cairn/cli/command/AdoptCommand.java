@@ -31,6 +31,9 @@ import picocli.CommandLine.Parameters;
       "2:warnings, or the file needs a decision"
     })
 public final class AdoptCommand implements Callable<Integer> {
+  private static final String NOT_CHECKED =
+      "\nNot checked: whether services and fence devices work. With Pacemaker, see: crm_mon -1\n";
+
   @Mixin private ClusterOptions cluster = new ClusterOptions();
 
   @Parameters(
@@ -57,7 +60,7 @@ public final class AdoptCommand implements Callable<Integer> {
         new AdoptCluster(cluster.invocation(), hosts, Optional.ofNullable(name));
     Conversion conversion = check ? adoption.check() : adoption.describe();
     ConversionReport report = new ConversionReport(conversion, cluster);
-    System.out.print(json ? report.json() : report.text());
+    System.out.print(json ? report.json() : report.text() + NOT_CHECKED);
     return conversion.hasWarnings() || conversion.needsDecisions() ? ExitCode.CHANGES : ExitCode.OK;
   }
 }
