@@ -32,6 +32,7 @@ public enum ProblemCode implements MessageCode {
   UNKNOWN_TYPE("FILE-17", FORM, "Unknown layer type"),
   UNKNOWN_WORD("FILE-18", FORM, "Unknown value"),
   REPEATED("FILE-19", FORM, "Duplicate list entry"),
+  MANAGED_SETTING("FILE-108", FORM, "DRBD setting is managed by Cairn"),
 
   UNRESOLVED("FILE-20", MEANING, "Undefined name"),
   CYCLE("FILE-21", MEANING, "Circular layer dependency"),
@@ -94,6 +95,8 @@ public enum ProblemCode implements MessageCode {
 
   NOT_FOR_TWO("FILE-93", MEANING, "File system does not match the number of primaries"),
   TWO_WITHOUT_FENCE("FILE-94", MEANING, "Dual-primary without fencing"),
+
+  DEFEATS_PULL_AHEAD("FILE-109", MEANING, "DRBD setting defeats pull-ahead"),
 
   BRICK_COUNT("FILE-98", MEANING, "Node count does not match the replica count"),
 

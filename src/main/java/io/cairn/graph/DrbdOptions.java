@@ -1,8 +1,11 @@
 package io.cairn.graph;
 
 import io.cairn.graph.unit.Size;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The replication options of a DRBD resource. Omitted ones are derived from the measured link and
@@ -14,6 +17,7 @@ import java.util.Optional;
  * @param resyncRate the maximum resync rate
  * @param resyncSnapshot whether a replica is snapshotted before a resync makes it inconsistent
  * @param use the number of simultaneous primaries
+ * @param settings the tuned settings of drbd.conf, which replace Cairn's defaults
  */
 public record DrbdOptions(
     PerPeer<Protocol> protocol,
@@ -21,7 +25,18 @@ public record DrbdOptions(
     PerPeer<Congestion> congestion,
     PerPeer<Rate> resyncRate,
     ResyncSnapshot resyncSnapshot,
-    Use use) {
+    Use use,
+    Map<DrbdSetting, Long> settings) {
+
+  public DrbdOptions {
+    settings = Collections.unmodifiableMap(new TreeMap<>(settings));
+    settings.forEach(
+        (setting, value) -> {
+          if (!setting.accepts(value)) {
+            throw new IllegalArgumentException(setting.word() + " cannot be " + value);
+          }
+        });
+  }
 
   /** The replication protocol, which determines when a write completes (drbd.conf-8.4(5)). */
   public enum Protocol {
@@ -93,5 +108,6 @@ public record DrbdOptions(
           PerPeer.all(Congestion.BLOCK),
           PerPeer.all(Rate.MEASURED),
           ResyncSnapshot.WHERE_THIN,
-          Use.ONE_NODE);
+          Use.ONE_NODE,
+          Map.of());
 }

@@ -296,7 +296,8 @@ class ClusterFileTest {
             PerPeer.all(DrbdOptions.Congestion.BLOCK),
             PerPeer.all(new DrbdOptions.Rate(Optional.of(Size.mebibytes(40)))),
             DrbdOptions.ResyncSnapshot.WHERE_THIN,
-            DrbdOptions.Use.ONE_NODE),
+            DrbdOptions.Use.ONE_NODE,
+            Map.of()),
         Optional.empty());
   }
 

@@ -111,6 +111,7 @@ public final class DrbdGrammar {
                       "1",
                       "The number of simultaneous primaries. Dual-primary mode (2) requires a gfs2 on top and 'failover: automatic'.",
                       "2"),
+                  DrbdSettingsGrammar.KEY,
                   BackupGrammar.ofLayer())
               .elsewhere(
                   "snapshots",
@@ -153,7 +154,8 @@ public final class DrbdGrammar {
                 .word("resync-snapshot")
                 .map(DrbdGrammar::resyncSnapshot)
                 .orElse(DrbdOptions.DEFAULT.resyncSnapshot()),
-            isShared(layer) ? DrbdOptions.Use.BOTH_NODES : DrbdOptions.Use.ONE_NODE),
+            isShared(layer) ? DrbdOptions.Use.BOTH_NODES : DrbdOptions.Use.ONE_NODE,
+            DrbdSettingsGrammar.settings(layer)),
         Optional.empty());
   }
 

@@ -303,6 +303,16 @@ public final class FormReader {
               .saw(Problems.quote(name) + " in " + place.path(), "one of " + join(form.names())));
       return;
     }
+    String cause = form.refused().get(name);
+    if (cause != null) {
+      problems.add(
+          problems
+              .at(ProblemCode.MANAGED_SETTING, SourceSpan.of(key))
+              .saw(Problems.quote(name) + " in " + place.path(), "")
+              .because(cause)
+              .correct("leave '" + name + "' out of '" + place.key() + "'"));
+      return;
+    }
     Optional<String> spaced =
         YamlDocument.spaceMissing(name)
             .filter(_ -> form.key(name.substring(0, name.indexOf(':'))).isPresent());

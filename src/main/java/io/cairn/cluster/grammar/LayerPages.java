@@ -42,6 +42,8 @@ final class LayerPages {
               "Allocates a minor number, a port and a shared secret once, and keeps them.",
               "Creates metadata only if there is none, and skips the initial sync only if both disks are provably blank.",
               "Derives the resync rate from the measured link and disks, and shows the reason in the plan.",
+              "Applies changed `options` to the running resource with `drbdadm adjust`. DRBD refuses a new `al-extents` while"
+                  + " writes are in flight: repeat `cairn apply` at a quiet time.",
               "Promotes the resource on the preferred node, never with force once it has held data.",
               "Restores the resource's role after a reboot.",
               "Resyncs only differing blocks to a replica on a thin volume, so that the replica stays thin.",
@@ -64,6 +66,10 @@ final class LayerPages {
                   + Manual.OTHER_NODE
                   + ".",
               "Automatic split-brain recovery: `cairn resolve` shows both sides and lets you choose.",
+              "In `options`, every setting that is not listed above. Those that Cairn manages are refused with the cause"
+                  + " (FILE-108): fencing, split-brain and I/O error policies, handlers, authentication, timeouts, checksum"
+                  + " algorithms, and disk flushes.",
+              "With pull-ahead, `al-extents` or `sndbuf-size` below the default (FILE-109).",
               "The name `all`, which drbdadm reserves for all resources."),
           """
           r0: { type: drbd, over: /dev/disk/by-id/virtio-store1, nodes: [node1, node2], prefer: node1 }

@@ -85,7 +85,12 @@ public final class ScalarReader {
   }
 
   private static final Set<TextRule> NUMBERS =
-      EnumSet.of(TextRule.READY, TextRule.READY_TIMEOUT, TextRule.OPENING, TextRule.PORT);
+      EnumSet.of(
+          TextRule.READY,
+          TextRule.READY_TIMEOUT,
+          TextRule.OPENING,
+          TextRule.PORT,
+          TextRule.SIZE_OR_ZERO);
 
   /** Whether the YAML type of the value is one that the rule accepts. */
   private static boolean isText(Node node, TextRule rule) {

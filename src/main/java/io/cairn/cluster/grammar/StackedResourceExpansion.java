@@ -96,7 +96,8 @@ public final class StackedResourceExpansion {
             declared.options().congestion().among(pair),
             declared.options().resyncRate().among(pair),
             declared.options().resyncSnapshot(),
-            declared.options().use()),
+            declared.options().use(),
+            declared.options().settings()),
         Optional.empty());
   }
 

@@ -88,6 +88,11 @@ public enum TextRule {
       "[A-Za-z][A-Za-z0-9_.-]{0,14}",
       InterfaceName::isValid),
   SIZE("a size", Size.RULE, Patterns.SIZE, text -> Size.parse(text).isPresent()),
+  SIZE_OR_ZERO(
+      "a size",
+      "0, or " + Size.RULE,
+      "0|" + Patterns.SIZE,
+      text -> text.equals("0") || Size.parse(text).isPresent()),
   VOLUME_SIZE(
       "a size",
       VolumeSize.RULE,

@@ -46,6 +46,7 @@ final class TypoSuggestions {
       case UNIT -> first(rule, service(text));
       case BACKUP_PLACE -> text.contains("://") ? "" : first(rule, "sftp:" + text);
       case CLUSTER_NAME,
+          SIZE_OR_ZERO,
           NODE_NAME,
           COMPUTER,
           NETWORK_NAME,

@@ -23,6 +23,7 @@ public final class Validator {
     new NetworkChecks(draft, problems).run();
     new AddressChecks(draft, problems).run();
     new DrbdChecks(draft, stack, problems).run();
+    new DrbdSettingChecks(draft, problems).run();
     new StackedResourceChecks(draft, stack, problems).run();
     new VolumeNameChecks(draft, stack, problems).run();
     new ArrayChecks(draft, stack, problems).run();

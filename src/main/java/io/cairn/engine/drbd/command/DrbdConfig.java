@@ -7,6 +7,7 @@ import io.cairn.engine.drbd.state.ResyncRate;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.DevicePath;
 import io.cairn.graph.DrbdOptions;
+import io.cairn.graph.DrbdSetting;
 import io.cairn.graph.Failover;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
@@ -14,6 +15,7 @@ import io.cairn.graph.NodeName;
 import io.cairn.graph.net.IpAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The configuration files that DRBD reads (drbd.conf-8.4(5), drbd.conf-9.0(5)). */
 public final class DrbdConfig {
@@ -100,8 +102,8 @@ public final class DrbdConfig {
   private static String text(Resource resource, Grammar grammar) {
     StringBuilder text = new StringBuilder();
     text.append("resource ").append(resource.name()).append(" {\n");
-    text.append(net(resource));
-    text.append(disk(resource));
+    text.append(tuned(net(resource), DrbdSetting.Section.NET, resource));
+    text.append(tuned(disk(resource), DrbdSetting.Section.DISK, resource));
     if (grammar == Grammar.V8) {
       // the script reads the state in /proc/drbd, where the 9 module shows none
       resource.handlers().ifPresent(text::append);
@@ -118,6 +120,28 @@ public final class DrbdConfig {
       text.append(mesh(resource));
     }
     return text.append("}\n").toString();
+  }
+
+  /** The section with the declared settings at its end, in place of the defaults. */
+  private static String tuned(String defaults, DrbdSetting.Section section, Resource resource) {
+    String settings =
+        resource.declared().options().settings().entrySet().stream()
+            .filter(each -> each.getKey().section() == section)
+            .map(
+                each ->
+                    "    %s %s;\n"
+                        .formatted(each.getKey().word(), each.getKey().text(each.getValue())))
+            .collect(Collectors.joining());
+    return withoutTuned(defaults, resource).replace("  }\n", settings + "  }\n");
+  }
+
+  /** drbdadm refuses a repeated setting, and one in a connection would override the resource's. */
+  private static String withoutTuned(String defaults, Resource resource) {
+    String rest = defaults;
+    for (DrbdSetting setting : resource.declared().options().settings().keySet()) {
+      rest = rest.replaceAll("(?m)^ +" + setting.word() + " .*\n", "");
+    }
+    return rest;
   }
 
   /** Three or more nodes form a full mesh, which needs DRBD 9. */
@@ -152,7 +176,7 @@ public final class DrbdConfig {
             one,
             other,
             resource.declared().options().protocol().between(one, other),
-            line(resource, one, other).indent(2));
+            withoutTuned(line(resource, one, other), resource).indent(2));
   }
 
   // DRBD needs timeout (in 0.1 s) < 10 x ping-int and < 10 x connect-int, and ping-timeout below

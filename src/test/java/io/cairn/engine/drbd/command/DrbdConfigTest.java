@@ -10,7 +10,9 @@ import io.cairn.engine.drbd.state.MinorPortAllocation;
 import io.cairn.engine.drbd.state.ResourceFile;
 import io.cairn.engine.drbd.state.ResyncRate;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.graph.Cluster;
 import io.cairn.graph.DevicePath;
+import io.cairn.graph.DrbdSetting;
 import io.cairn.graph.Failover;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
@@ -20,8 +22,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,29 +141,83 @@ class DrbdConfigTest {
   }
 
   @Test
+  void writesDeclaredSettingsInPlaceOfItsDefaults() throws Exception {
+    ManagedFile file =
+        resource(
+            "10.0.254.",
+            DrbdConfig.Grammar.V8,
+            ", link: wan, options: { max-buffers: 016000, al-extents: 6007, sndbuf-size: 0,"
+                + " c-fill-target: 1.5 MiB, tcp-cork: off }");
+
+    Golden.check("drbd/r0-tuned-8.4.res", file.text());
+    assertThat(accepted("8.4.11", file)).containsPattern("max-buffers +16000;");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8.4.11, V8", "9.2.0, V9"})
+  void isReadByDrbdadmWithEverySettingAtItsLimits(String version, DrbdConfig.Grammar grammar)
+      throws Exception {
+    List<ToLongFunction<DrbdSetting>> limits =
+        List.of(DrbdSetting::least, DrbdSetting::most, it -> it.isSize() ? 0 : it.least());
+    for (ToLongFunction<DrbdSetting> limit : limits) {
+      List<String> entries =
+          Arrays.stream(DrbdSetting.values())
+              .map(it -> it.word() + ": " + it.text(limit.applyAsLong(it)))
+              .toList();
+      String options = ", link: wan, options: { " + String.join(", ", entries) + " }";
+
+      String dumped = accepted(version, resource("10.0.254.", grammar, options));
+
+      assertThat(dumped.lines().map(line -> line.strip().replaceAll(" +", ": ").replace(";", "")))
+          .containsOnlyOnceElementsOf(entries);
+    }
+  }
+
+  @Test
+  void appliesDeclaredSettingsToEveryConnectionAndBothStackedResources() throws Exception {
+    Cluster cluster = vps(", options: { sndbuf-size: 2M }");
+    Layer.Drbd lower = (Layer.Drbd) cluster.layer(new LayerName("r0-lower"));
+
+    assertThat(lower.options().settings()).isEqualTo(Map.of(DrbdSetting.SNDBUF_SIZE, 2L << 20));
+    assertThat(accepted("9.2.0", mesh(cluster)).lines().filter(line -> line.contains("sndbuf")))
+        .singleElement()
+        .asString()
+        .endsWith(" 2M;");
+  }
+
+  @Test
   void connectsEachOfThreeNodesWithEachWhereTheModuleCan() throws Exception {
-    String text = Files.readString(Path.of("examples/vps.yaml"));
+    ManagedFile file = mesh(vps(""));
+
+    Golden.check("drbd/r0-mesh-9.res", file.text());
+    Golden.check("drbd/dump-mesh-9.2.0.txt", accepted("9.2.0", file));
+  }
+
+  private static Cluster vps(String more) throws IOException {
+    String text =
+        Files.readString(Path.of("examples/vps.yaml")).replace("type: drbd", "type: drbd" + more);
     if (!(ClusterFile.parse("vps.yaml", text) instanceof ParseResult.Parsed parsed)) {
       throw new AssertionError("examples/vps.yaml is refused");
     }
-    Layer.Drbd declared = (Layer.Drbd) parsed.file().cluster().layer(new LayerName("r0"));
-    ManagedFile file =
-        DrbdConfig.resource(
-            new DrbdConfig.Resource(
-                declared.name(),
-                new MinorPortAllocation.Slot(3, 7791),
-                declared,
-                new ResyncRate(35 * 1024, 3584, "as a test says"),
-                DrbdConfig.Resync.COMPARED,
-                List.of(
-                    peer("livenode1", "10.1.1.31"),
-                    peer("livenode2", "10.1.1.32"),
-                    peer("livenode3", "10.1.1.33")),
-                Optional.empty(),
-                Failover.MANUAL),
-            DrbdConfig.Grammar.V9);
-    Golden.check("drbd/r0-mesh-9.res", file.text());
-    Golden.check("drbd/dump-mesh-9.2.0.txt", accepted("9.2.0", file));
+    return parsed.file().cluster();
+  }
+
+  private static ManagedFile mesh(Cluster cluster) {
+    Layer.Drbd declared = (Layer.Drbd) cluster.layer(new LayerName("r0"));
+    return DrbdConfig.resource(
+        new DrbdConfig.Resource(
+            declared.name(),
+            new MinorPortAllocation.Slot(3, 7791),
+            declared,
+            new ResyncRate(35 * 1024, 3584, "as a test says"),
+            DrbdConfig.Resync.COMPARED,
+            List.of(
+                peer("livenode1", "10.1.1.31"),
+                peer("livenode2", "10.1.1.32"),
+                peer("livenode3", "10.1.1.33")),
+            Optional.empty(),
+            Failover.MANUAL),
+        DrbdConfig.Grammar.V9);
   }
 
   @ParameterizedTest
