@@ -1,5 +1,6 @@
 package io.cairn.proposal;
 
+import io.cairn.graph.DrbdSetting;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.unit.Size;
@@ -87,8 +88,24 @@ record StackLayers(FileDraft draft, DrbdConf drbd, List<String> nodes, Surroundi
             .filter(it -> it.matches("[AB]"))
             .map("protocol: "::concat)
             .orElse(""),
-        rate(resource).map("rate: "::concat).orElse(""));
+        rate(resource).map("rate: "::concat).orElse(""),
+        options(resource));
     leaveRest(resource);
+  }
+
+  private static String options(DrbdConf.Resource resource) {
+    String all =
+        resource.options().entrySet().stream()
+            .flatMap(option -> setting(option.getKey(), option.getValue()).stream())
+            .collect(Collectors.joining(", "));
+    return all.isEmpty() ? "" : "options: { " + all + " }";
+  }
+
+  /** The entry of {@code options}; empty if a cluster file cannot have that setting or value. */
+  private static Optional<String> setting(String key, String value) {
+    return DrbdSetting.of(key)
+        .flatMap(it -> it.parse(value).map(it::text))
+        .map(it -> key + ": " + it);
   }
 
   /** A rate without a unit is in KiB per second (drbd.conf-8.4(5)). */
@@ -105,7 +122,12 @@ record StackLayers(FileDraft draft, DrbdConf drbd, List<String> nodes, Surroundi
     List<String> rest = new ArrayList<>();
     resource
         .options()
-        .forEach((key, value) -> rest.add(CARRIED.contains(key) ? "" : key + " " + value));
+        .forEach(
+            (key, value) ->
+                rest.add(
+                    CARRIED.contains(key) || setting(key, value).isPresent()
+                        ? ""
+                        : key + " " + value));
     resource.replicas().values().stream()
         .map(DrbdConf.Replica::metadata)
         .filter(metadata -> !metadata.equals("internal"))

@@ -75,6 +75,26 @@ class HeartbeatProposalTest {
   }
 
   @Test
+  void carriesTheTuningThatAClusterFileAllows() {
+    String tuning =
+        """
+        disk { al-extents 3389; c-fill-target 2048; c-min-rate 4096; c-plan-ahead 010; disk-flushes no; }
+        net { sndbuf-size 0; rcvbuf-size 512k; tcp-cork no; max-buffers "80 }, x: {"; max-epoch-size 20001; }
+        """;
+    ProposedFile file =
+        of(HA_CF, HARESOURCES, DRBD.replace("disk { on-io-error detach; }", tuning)).file();
+
+    assertThat(file.text())
+        .contains(
+            "    options: { al-extents: 3389, c-fill-target: 1M, c-min-rate: 4M, rcvbuf-size: 512K, sndbuf-size: 0, tcp-cork: no }\n");
+    assertThat(file.left())
+        .contains(
+            "DRBD resource r1: c-plan-ahead 010; disk-flushes no; max-buffers 80 }, x: {; max-epoch-size 20001");
+    assertThat(ClusterFile.parse("cluster.yaml", file.text()))
+        .isInstanceOf(ParseResult.Parsed.class);
+  }
+
+  @Test
   void readsFilesAsOtherSystemsSaveThem() {
     HeartbeatProposal saved =
         of(
