@@ -6,7 +6,7 @@ for unit in $units; do
 done
 systemctl daemon-reload
 waited=0
-until crm_failcount --query | grep -q -E 'value=([1-9]|INF)' || [ $waited -ge 900 ]; do
+until crm_failcount --query --resource cairn-@resource@ | grep -q -E 'value=([1-9]|INF)' || [ $waited -ge 900 ]; do
   waited=$((waited + 5)); sleep 5
 done
 until crm_resource --locate --resource cairn-@resource@ 2>&1 | grep -q ': @active@' || [ $waited -ge 900 ]; do
