@@ -64,6 +64,9 @@ public enum ProblemCode implements MessageCode {
   BRIDGE_NAME("FILE-47", MEANING, "Bridge name is already in use"),
   OTHER_PREFIX("FILE-48", MEANING, "Prefix length differs from the network's"),
   ADDRESS_ALONE("FILE-49", MEANING, "Address without a network"),
+  NICS_OF_OTHERS("FILE-110", MEANING, "Interfaces do not match the network's nodes"),
+  NOT_IN_NETWORK("FILE-111", MEANING, "Node needs a network that it does not have"),
+  STACKED_NICS("FILE-112", MEANING, "Stacked resource on NICs with different names"),
 
   MOUNT_TWICE("FILE-50", MEANING, "Duplicate mount point"),
   MOUNT_NESTED("FILE-51", MEANING, "Nested mount points"),

@@ -121,7 +121,10 @@ record FaultInjection(Drill drill) {
   // taking a link down deletes its routes
   private String nicDown() {
     List<String> nics =
-        drill.floatingIps().stream().map(ip -> network(ip).device().text()).distinct().toList();
+        drill.floatingIps().stream()
+            .map(ip -> network(ip).deviceOn(drill.node()).text())
+            .distinct()
+            .toList();
     return during(
         "ip route save > /run/cairn-drill-routes; "
             + each(nics, nic -> "ip link set dev " + nic + " down"),
@@ -130,11 +133,7 @@ record FaultInjection(Drill drill) {
   }
 
   private String remove(Layer.Address ip) {
-    Network network = network(ip);
-    return "ip address delete "
-        + ip.address()
-        + " dev "
-        + network.bridge().orElse(network.device());
+    return "ip address delete " + ip.address() + " dev " + network(ip).carrierOn(drill.node());
   }
 
   private Network network(Layer.Address ip) {

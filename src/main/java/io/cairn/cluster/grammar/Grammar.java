@@ -113,14 +113,21 @@ public final class Grammar {
               "10.0.254.0/30"),
           Key.required(
               "interface",
-              new Shape.Text(TextRule.INTERFACE),
-              "The NIC that connects each node to this network.",
+              new Shape.ByNode(new Shape.Text(TextRule.INTERFACE)),
+              "The NIC that connects each node to this network. Names that differ are given by node, as in"
+                  + " `{ db1: eno2, db2: enp3s0f1 }`.",
               "eth1"),
+          Key.optional(
+              "nodes",
+              new Shape.ListOf(TextRule.NODE_NAME),
+              "the nodes that `interface` names; with a single name, all",
+              "The nodes that have this network.",
+              "[node1, node2]"),
           Key.optional(
               "bridge",
               new Shape.Text(TextRule.INTERFACE),
               "none; containers and VMs cannot be attached",
-              "The bridge that Cairn creates on that interface on every node, for containers and VMs.",
+              "The bridge that Cairn creates on that interface on each of these nodes, for containers and VMs.",
               "br0"),
           Key.optional(
               "gateway",

@@ -54,7 +54,7 @@ public final class GraphBuilder {
         new Cluster(
             new ClusterName(text(draft.file(), "cluster")),
             all(draft.nodes(), NodeName::new, this::node),
-            all(draft.networks(), NetworkName::new, GraphBuilder::network),
+            all(draft.networks(), NetworkName::new, this::network),
             GlusterGrammar.withVolumes(
                 all(draft.layers(), LayerName::new, GraphBuilder::layer), draft.layers()),
             draft
@@ -198,14 +198,20 @@ public final class GraphBuilder {
         : said;
   }
 
-  private static Network network(NetworkName name, Value.Fields network) {
+  private Network network(NetworkName name, Value.Fields network) {
+    DraftNetwork said = new DraftNetwork(network);
+    SequencedMap<NodeName, InterfaceName> nics = new LinkedHashMap<>();
+    for (String node : draft.nodes().keySet()) {
+      said.nic(node).ifPresent(nic -> nics.put(new NodeName(node), new InterfaceName(nic.text())));
+    }
     return new Network(
         name,
         Subnet.parse(text(network, "subnet")).orElseThrow(),
-        new InterfaceName(text(network, "interface")),
+        nics.firstEntry().getValue(),
         network.word("bridge").map(word -> new InterfaceName(word.text())),
         address(network, "gateway"),
-        address(network, "ping"));
+        address(network, "ping"),
+        said.namesNodes() ? nics : Map.of());
   }
 
   /** Builds a layer whose own keys are valid. */

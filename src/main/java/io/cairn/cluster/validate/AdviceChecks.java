@@ -2,6 +2,7 @@ package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.BackupGrammar;
 import io.cairn.cluster.grammar.Draft;
+import io.cairn.cluster.grammar.DraftNetwork;
 import io.cairn.cluster.grammar.DraftStack;
 import io.cairn.cluster.grammar.DrbdGrammar;
 import io.cairn.cluster.grammar.InstanceDefaults;
@@ -153,26 +154,29 @@ final class AdviceChecks {
 
   private void sameInterface() {
     Map<String, String> seen = new HashMap<>();
-    draft
-        .networks()
-        .forEach(
-            (name, network) -> {
-              Value.Word word = network.word("interface").orElseThrow();
-              // the IPv4 and IPv6 subnets of one LAN are two networks here, and always share an
-              // interface
-              boolean isIpv6 = network.word("subnet").orElseThrow().text().contains(":");
-              String other = seen.putIfAbsent(word.text() + (isIpv6 ? " IPv6" : ""), name);
-              if (other != null) {
-                problems.add(
-                    problems
-                        .at(ProblemCode.SAME_INTERFACE, word.at())
-                        .saw(
-                            "'" + name + "' and '" + other + "' on " + word.text(),
-                            "a separate interface for each network")
-                        .because(
-                            "The networks share the interface's bandwidth, and fail together."));
-              }
-            });
+    draft.networks().forEach((name, network) -> sameInterface(name, network, seen));
+  }
+
+  private void sameInterface(String name, Value.Fields network, Map<String, String> seen) {
+    // the IPv4 and IPv6 subnets of one LAN are two networks here, and always share an interface
+    boolean isIpv6 = network.word("subnet").orElseThrow().text().contains(":");
+    Set<String> reported = new HashSet<>();
+    for (String node : draft.nodeNames()) {
+      Value.Word nic = new DraftNetwork(network).nic(node).orElse(null);
+      if (nic == null) {
+        continue;
+      }
+      String other = seen.putIfAbsent(node + " " + nic.text() + (isIpv6 ? " IPv6" : ""), name);
+      if (other != null && reported.add(other)) {
+        problems.add(
+            problems
+                .at(ProblemCode.SAME_INTERFACE, nic.at())
+                .saw(
+                    "'" + name + "' and '" + other + "' on " + nic.text(),
+                    "a separate interface for each network")
+                .because("The networks share the interface's bandwidth, and fail together."));
+      }
+    }
   }
 
   private void labDisk(String name, Value.Field field) {

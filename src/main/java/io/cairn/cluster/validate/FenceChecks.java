@@ -156,6 +156,7 @@ final class FenceChecks {
     // a node with an invalid entry was already reported
     members.retainAll(draft.nodes().keySet());
     new QuorumChecks(draft, members, problems).run();
+    new NetworkNodeChecks(draft, stack, problems).links(members);
     for (String member : members) {
       Value.Fields node = Objects.requireNonNull(draft.nodes().get(member));
       if (node.omits("fence") && !isFencedByProvider(node)) {

@@ -30,6 +30,7 @@ final class NameChecks {
 
   void run() {
     draft.layers().values().forEach(this::layer);
+    draft.networks().values().forEach(this::network);
     formerNames();
     for (String part : new String[] {"nodes", "networks", "layers"}) {
       draft.file().fields(part).ifPresent(this::caseOnly);
@@ -55,6 +56,13 @@ final class NameChecks {
       if (layer.value(key).orElse(null) instanceof Value.Fields byNode) {
         byNode.byKey().forEach((name, field) -> node(new Value.Word(field.key(), name)));
       }
+    }
+  }
+
+  private void network(Value.Fields network) {
+    network.words("nodes").ifPresent(words -> words.all().forEach(this::node));
+    if (network.value("interface").orElse(null) instanceof Value.Fields byNode) {
+      byNode.byKey().forEach((name, field) -> node(new Value.Word(field.key(), name)));
     }
   }
 

@@ -1,17 +1,19 @@
 package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.Draft;
+import io.cairn.cluster.grammar.DraftNetwork;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.SourceSpan;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.diagnostic.ProblemCode;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The checks that networks are valid and disjoint, and that each bridge belongs to one network. */
 final class NetworkChecks {
@@ -74,28 +76,35 @@ final class NetworkChecks {
         .ifPresent(subnet -> new HostAddressRules(problems).in(subnet, address, network, gateway));
   }
 
+  /** Interface names are local to a node, so networks without a common node may share them. */
   private void bridges() {
-    Map<String, String> interfaces = new HashMap<>();
-    Map<String, String> bridges = new HashMap<>();
-    draft
-        .networks()
-        .forEach((name, n) -> n.word("interface").ifPresent(w -> interfaces.put(w.text(), name)));
+    List<String> earlier = new ArrayList<>();
     draft
         .networks()
         .forEach(
-            (name, network) ->
-                network
-                    .word("bridge")
-                    .ifPresent(
-                        bridge -> {
-                          String taken = interfaces.get(bridge.text());
-                          String other = bridges.putIfAbsent(bridge.text(), name);
-                          if (taken != null) {
-                            taken(bridge, "the interface of '" + taken + "'");
-                          } else if (other != null) {
-                            taken(bridge, "the bridge of '" + other + "'");
-                          }
-                        }));
+            (name, network) -> {
+              network
+                  .word("bridge")
+                  .ifPresent(bridge -> bridge(new DraftNetwork(network), bridge, earlier));
+              earlier.add(name);
+            });
+  }
+
+  private void bridge(DraftNetwork network, Value.Word bridge, List<String> earlier) {
+    List<String> nodes = draft.nodeNames().stream().filter(network::isOn).toList();
+    Predicate<Value.Word> isSame = word -> word.text().equals(bridge.text());
+    for (String name : draft.networks().sequencedKeySet().reversed()) {
+      DraftNetwork other = new DraftNetwork(draft.network(name));
+      if (nodes.stream().flatMap(node -> other.nic(node).stream()).anyMatch(isSame)) {
+        taken(bridge, "the interface of '" + name + "'");
+        return;
+      }
+    }
+    earlier.stream()
+        .filter(name -> draft.network(name).word("bridge").filter(isSame).isPresent())
+        .filter(name -> nodes.stream().anyMatch(new DraftNetwork(draft.network(name))::isOn))
+        .findFirst()
+        .ifPresent(name -> taken(bridge, "the bridge of '" + name + "'"));
   }
 
   private void taken(Value.Word bridge, String by) {

@@ -21,6 +21,7 @@ public final class Validator {
     new DiskChecks(draft, stack, problems).run();
     new SizeChecks(draft, stack, problems).run();
     new NetworkChecks(draft, problems).run();
+    new NetworkNodeChecks(draft, stack, problems).run();
     new AddressChecks(draft, problems).run();
     new DrbdChecks(draft, stack, problems).run();
     new DrbdSettingChecks(draft, problems).run();

@@ -62,17 +62,18 @@ public final class AddressEngine implements Activatable, Monitored {
    * Checks the kernel's addresses: the unit stays active when a network restart drops the address.
    */
   @Override
-  public Optional<HealthCheck> healthCheck(Layer layer, Cluster cluster) {
-    if (!(cluster.mobility(layer) instanceof Mobility.MovesWith)) {
+  public Optional<HealthCheck> healthCheck(Layer layer, NodeName node, Cluster cluster) {
+    Layer.Address address = address(layer);
+    if (!(cluster.mobility(layer) instanceof Mobility.MovesWith)
+        || !cluster.network(address.network()).isOn(node)) {
       return Optional.empty();
     }
-    Layer.Address address = address(layer);
     return Optional.of(
         new HealthCheck(
             AddressUnit.name(address, cluster),
-            AddressUnit.check(address, cluster),
+            AddressUnit.check(address, node, cluster),
             Duration.ZERO,
-            Optional.of(AddressUnit.restore(address, cluster))));
+            Optional.of(AddressUnit.restore(address, node, cluster))));
   }
 
   @Override

@@ -43,13 +43,13 @@ record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
   }
 
   private Optional<Step> register(NodeFacts facts, AddressFacts seen) {
-    ManagedFile file = AddressUnit.file(layer, cluster());
+    ManagedFile file = AddressUnit.file(layer, node, cluster());
     boolean stays = Units.startsAtBoot(layer, cluster());
     List<Command> commands = new ArrayList<>();
     if (!file.isIn(facts)) {
       // once the unit file changes, stopping the running unit would delete the new address instead
       // of its own
-      String wanted = AddressUnit.onInterface(layer, cluster());
+      String wanted = AddressUnit.onInterface(layer, node, cluster());
       facts
           .file(file.path())
           .found()
@@ -119,7 +119,7 @@ record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
           activating) systemctl restart -- %1$s ;;
           *) systemctl start -- %1$s ;;
         esac"""
-        .formatted(unit(), AddressUnit.restore(layer, cluster()));
+        .formatted(unit(), AddressUnit.restore(layer, node, cluster()));
   }
 
   private List<Condition> below() {
@@ -140,7 +140,7 @@ record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
                 """
                 systemctl stop -- %s
                 ip address delete %s 2> /dev/null || true"""
-                    .formatted(unit(), AddressUnit.onInterface(layer, cluster()))))
+                    .formatted(unit(), AddressUnit.onInterface(layer, node, cluster()))))
         .check(
             Guard.that(
                 layer.address().address() + " is not on this node",

@@ -4,7 +4,7 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
-import io.cairn.graph.Network;
+import io.cairn.graph.NodeName;
 import io.cairn.shell.Script;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -22,20 +22,19 @@ final class AddressUnit {
   }
 
   /** The address in ip-address(8) syntax: {@code 10.1.0.30/24 dev br0}. */
-  static String onInterface(Layer.Address layer, Cluster cluster) {
-    return layer.address() + " dev " + device(layer, cluster);
+  static String onInterface(Layer.Address layer, NodeName node, Cluster cluster) {
+    return layer.address() + " dev " + device(layer, node, cluster);
   }
 
-  private static String device(Layer.Address layer, Cluster cluster) {
-    Network network = cluster.network(layer.network());
-    return network.bridge().orElse(network.device()).text();
+  private static String device(Layer.Address layer, NodeName node, Cluster cluster) {
+    return cluster.network(layer.network()).carrierOn(node).text();
   }
 
   /** Shell that succeeds if the address is on its interface. */
-  static String check(Layer.Address layer, Cluster cluster) {
+  static String check(Layer.Address layer, NodeName node, Cluster cluster) {
     return """
         [ -n "$(ip -oneline address show dev %2$s to %1$s 2> /dev/null)" ] || { echo '%1$s is not on %2$s' >&2; exit 1; }"""
-        .formatted(layer.address().address(), device(layer, cluster));
+        .formatted(layer.address().address(), device(layer, node, cluster));
   }
 
   /** The address and interface in an existing unit file, in the same form. */
@@ -44,7 +43,7 @@ final class AddressUnit {
     return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
   }
 
-  static ManagedFile file(Layer.Address layer, Cluster cluster) {
+  static ManagedFile file(Layer.Address layer, NodeName node, Cluster cluster) {
     String below =
         Units.below(layer, cluster)
             .map(unit -> "Requires=%1$s\nAfter=%1$s\n".formatted(unit))
@@ -67,16 +66,16 @@ final class AddressUnit {
             .withShell("address", layer.address().address())
             .withShell("requires", below)
             .withShell("partOf", Units.partOf(layer, cluster))
-            .withShell("start", start(layer, cluster))
-            .withShell("addressOnInterface", onInterface(layer, cluster))
+            .withShell("start", start(layer, node, cluster))
+            .withShell("addressOnInterface", onInterface(layer, node, cluster))
             .withShell("install", Units.install(layer, cluster))
             .text();
     return ManagedFile.whole(Units.path(name(layer, cluster)), text);
   }
 
   /** The unit's start commands as shell, for when the unit is active but the address is missing. */
-  static String restore(Layer.Address layer, Cluster cluster) {
-    return start(layer, cluster)
+  static String restore(Layer.Address layer, NodeName node, Cluster cluster) {
+    return start(layer, node, cluster)
         .replace("$$", "$")
         .replaceAll("(?m)^ExecStart\\w*=-(.*)$", "{ $1 || true; }")
         .replaceAll("(?m)^ExecStart\\w*=", "")
@@ -87,16 +86,16 @@ final class AddressUnit {
   // Clients wait for this, and arping(8) counts in whole seconds. So the two duplicate address
   // probes (one may get lost) overlap, and the unit does not wait for the second that arping idles
   // after the gratuitous ARP (iputils 20221126, arping.c, event_loop)
-  private static String start(Layer.Address layer, Cluster cluster) {
+  private static String start(Layer.Address layer, NodeName node, Cluster cluster) {
     String address = layer.address().address().toString();
-    String device = device(layer, cluster);
+    String device = device(layer, node, cluster);
     return layer.address().address().isIpv4()
         ? """
           ExecStartPre=/bin/sh -c 'ask() { arping -D -q -c 1 -w 1 -I %2$s %1$s; }; ask & sleep 0.2; ask && wait $$!'
           ExecStart=/sbin/ip address replace %3$s
           ExecStartPost=-/usr/bin/setsid --fork arping -U -q -c 1 -I %2$s %1$s
           """
-            .formatted(address, device, onInterface(layer, cluster))
+            .formatted(address, device, onInterface(layer, node, cluster))
         : Script.of(
                 """
                 ExecStartPre=-/sbin/sysctl --quiet net.ipv6.conf.@sysctlDevice@.ndisc_notify=1
@@ -107,7 +106,7 @@ final class AddressUnit {
                 """)
             .withShell("address", address)
             .withShell("device", device)
-            .withShell("addressOnInterface", onInterface(layer, cluster))
+            .withShell("addressOnInterface", onInterface(layer, node, cluster))
             .withShell("sysctlDevice", device.replace('.', '/'))
             .text();
   }

@@ -183,11 +183,11 @@ record SharedAddress(Layer.Address layer, Context context) {
         .formatted(
             answers(layer),
             layer.name(),
-            network.bridge().orElse(network.device()),
+            network.carrierOn(node),
             number(),
             priority(node),
             peers(node, network),
-            AddressUnit.onInterface(layer, cluster()));
+            AddressUnit.onInterface(layer, node, cluster()));
   }
 
   private String peers(NodeName node, Network network) {

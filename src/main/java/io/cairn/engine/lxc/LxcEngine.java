@@ -61,7 +61,7 @@ public final class LxcEngine implements Activatable, Workload, Monitored {
   }
 
   @Override
-  public Optional<HealthCheck> healthCheck(Layer layer, Cluster cluster) {
+  public Optional<HealthCheck> healthCheck(Layer layer, NodeName node, Cluster cluster) {
     Layer.Lxc container = container(layer);
     return LxcShell.ready(container)
         .map(test -> ReadinessProbe.healthCheck(container, test, cluster));

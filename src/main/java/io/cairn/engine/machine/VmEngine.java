@@ -76,7 +76,7 @@ public final class VmEngine implements Activatable, Workload, Quiescable, Monito
   }
 
   @Override
-  public Optional<HealthCheck> healthCheck(Layer layer, Cluster cluster) {
+  public Optional<HealthCheck> healthCheck(Layer layer, NodeName node, Cluster cluster) {
     Layer.Machine machine = machine(layer);
     return VmProbes.ready(machine).map(test -> ReadinessProbe.healthCheck(machine, test, cluster));
   }

@@ -74,7 +74,9 @@ record DesiredNetwork(
     return cluster.networks().values().stream()
         .anyMatch(
             network ->
-                network.bridge().isPresent() || network.addressOf(cluster.node(node)).isPresent());
+                network.isOn(node)
+                    && (network.bridge().isPresent()
+                        || network.addressOf(cluster.node(node)).isPresent()));
   }
 
   /**
@@ -82,6 +84,7 @@ record DesiredNetwork(
    */
   static List<DesiredNetwork> of(Cluster cluster, NodeName node) {
     return cluster.networks().values().stream()
+        .filter(network -> network.isOn(node))
         .map(network -> of(cluster, cluster.node(node), network))
         .filter(wanted -> wanted.address().isPresent() || wanted.bridge().isPresent())
         .toList();
@@ -112,7 +115,7 @@ record DesiredNetwork(
             .toList();
     return new DesiredNetwork(
         network.name(),
-        network.device(),
+        network.deviceOn(node.name()),
         network.bridge(),
         network.addressOf(node).map(own -> new Subnet(own, network.subnet().prefix())),
         network.gateway(),

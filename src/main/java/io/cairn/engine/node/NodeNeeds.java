@@ -52,7 +52,8 @@ record NodeNeeds(List<Engine> engines) {
   SequencedSet<String> modules(Cluster cluster, NodeName node) {
     SequencedSet<String> modules = new TreeSet<>();
     ofLayers(cluster, node).forEach(needs -> modules.addAll(needs.modules()));
-    if (cluster.networks().values().stream().anyMatch(network -> network.bridge().isPresent())) {
+    if (cluster.networks().values().stream()
+        .anyMatch(network -> network.isOn(node) && network.bridge().isPresent())) {
       modules.add("bridge");
     }
     return modules;

@@ -6,6 +6,7 @@ import io.cairn.engine.readiness.Monitored;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Network;
+import io.cairn.graph.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
@@ -14,8 +15,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The values from the cluster file that the resource agents need, as shell that they source. */
-record AgentSettings(Members members, Engines engines) {
+/**
+ * The values from the cluster file that the resource agents of one node need, as shell that they
+ * source.
+ */
+record AgentSettings(Members members, NodeName node, Engines engines) {
   String text() {
     List<Layer.Drbd> resources = members.resources();
     return "# shellcheck disable=SC2034\n"
@@ -47,7 +51,9 @@ record AgentSettings(Members members, Engines engines) {
   private String networks(Layer.Drbd resource) {
     // the NIC itself: a bridge has carrier as long as one guest is on it
     return "interfaces=%s addresses=%s"
-        .formatted(words(clientNetworks(resource).map(Network::device)), words(pinged(resource)));
+        .formatted(
+            words(clientNetworks(resource).map(each -> each.deviceOn(node))),
+            words(pinged(resource)));
   }
 
   private Stream<IpAddress> pinged(Layer.Drbd resource) {
@@ -65,7 +71,8 @@ record AgentSettings(Members members, Engines engines) {
                   case Layer.Guest guest -> guest.network().stream();
                   case Layer _ -> Stream.empty();
                 })
-        .map(cluster::network);
+        .map(cluster::network)
+        .filter(network -> network.isOn(node));
   }
 
   private List<HealthCheck> checks() {
@@ -76,7 +83,7 @@ record AgentSettings(Members members, Engines engines) {
         .flatMap(
             layer ->
                 engines.of(layer) instanceof Monitored engine
-                    ? engine.healthCheck(layer, cluster).stream()
+                    ? engine.healthCheck(layer, node, cluster).stream()
                     : Stream.empty())
         .toList();
   }

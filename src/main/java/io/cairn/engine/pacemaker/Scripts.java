@@ -4,6 +4,7 @@ import io.cairn.engine.Engines;
 import io.cairn.engine.FencePeer;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.MemberUnits;
+import io.cairn.graph.NodeName;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,9 +27,9 @@ final class Scripts {
   private Scripts() {}
 
   /** All scripts, each after those that it sources: Pacemaker may run one at any moment. */
-  static List<ManagedFile> all(Members members, Engines engines) {
+  static List<ManagedFile> all(Members members, NodeName node, Engines engines) {
     List<ManagedFile> all = new ArrayList<>();
-    all.add(script(SETTINGS, new AgentSettings(members, engines).text()));
+    all.add(script(SETTINGS, new AgentSettings(members, node, engines).text()));
     all.addAll(fixed(members));
     return List.copyOf(all);
   }

@@ -43,6 +43,7 @@ record LabVmSpec(NodeName name, int number, Size memory, List<Disk> disks, List<
    * A NIC.
    *
    * @param segment the network that it is plugged into; the first, if several share the interface
+   * @param segmentNumber its index among the NICs of its VM
    * @param address the node's SSH address, if it is in this network
    */
   record Card(

@@ -5,20 +5,25 @@ import io.cairn.graph.DevicePath;
 import io.cairn.graph.Network;
 import io.cairn.graph.NetworkName;
 import io.cairn.graph.Node;
+import io.cairn.graph.NodeName;
 import io.cairn.graph.net.InterfaceName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
 import io.cairn.graph.unit.Size;
 import io.cairn.provider.lab.local.LabFailure;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -38,15 +43,15 @@ final class LabVmSpecs {
 
   /** The VMs, in the order of the file. */
   static List<LabVmSpec> of(Cluster cluster) {
-    SequencedMap<InterfaceName, Network> segments = new LinkedHashMap<>();
     List<Network> networks = networks(cluster);
-    networks.forEach(network -> segments.putIfAbsent(network.device(), network));
+    Map<NetworkName, NetworkName> segments = segments(networks, cluster);
     List<LabVmSpec> vms = new ArrayList<>();
     for (Node node : cluster.nodes().values()) {
       int number = vms.size();
       List<LabVmSpec.Card> nics = new ArrayList<>();
-      for (Network segment : segments.values()) {
-        nics.add(nic(networks, node, number, segment, nics.size()));
+      for (List<Network> onNic : byNic(networks, node.name())) {
+        NetworkName segment = Objects.requireNonNull(segments.get(onNic.getFirst().name()));
+        nics.add(nic(onNic, node, number, segment, nics.size()));
       }
       vms.add(
           new LabVmSpec(
@@ -85,18 +90,41 @@ final class LabVmSpecs {
         .toList();
   }
 
+  /** The node's networks, grouped by NIC. */
+  private static Collection<List<Network>> byNic(List<Network> networks, NodeName node) {
+    return networks.stream()
+        .filter(network -> network.isOn(node))
+        .collect(
+            Collectors.groupingBy(
+                network -> network.deviceOn(node), LinkedHashMap::new, Collectors.toList()))
+        .values();
+  }
+
+  /** The switch segment of each network. Those that share a NIC on any node are on one segment. */
+  private static Map<NetworkName, NetworkName> segments(List<Network> networks, Cluster cluster) {
+    Map<NetworkName, NetworkName> segments = new HashMap<>();
+    networks.forEach(network -> segments.put(network.name(), network.name()));
+    for (NodeName node : cluster.nodes().keySet()) {
+      for (List<Network> onNic : byNic(networks, node)) {
+        List<NetworkName> joined =
+            onNic.stream().map(each -> Objects.requireNonNull(segments.get(each.name()))).toList();
+        segments.replaceAll((_, segment) -> joined.contains(segment) ? joined.getFirst() : segment);
+      }
+    }
+    return segments;
+  }
+
   private static LabVmSpec.Card nic(
-      List<Network> networks, Node node, int nodeNumber, Network segment, int segmentNumber) {
+      List<Network> networks, Node node, int nodeNumber, NetworkName segment, int segmentNumber) {
     Optional<IpAddress> reachedBy = node.ssh().address();
     Optional<Network> home =
         networks.stream()
-            .filter(network -> network.device().equals(segment.device()))
             .filter(network -> reachedBy.filter(network.subnet()::contains).isPresent())
             .findFirst();
     return new LabVmSpec.Card(
-        segment.name(),
+        segment,
         segmentNumber,
-        segment.device(),
+        networks.getFirst().deviceOn(node.name()),
         "52:54:01:00:%02x:%02x".formatted(nodeNumber, segmentNumber),
         home.flatMap(network -> reachedBy.map(ip -> new Subnet(ip, network.subnet().prefix()))),
         home.flatMap(Network::gateway));

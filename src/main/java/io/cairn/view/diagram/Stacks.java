@@ -21,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -136,8 +137,16 @@ public record Stacks(Cluster cluster, Optional<LiveState> live, Glyphs glyphs) {
         .limit(1)
         .flatMap(
             network ->
-                Stream.of(network.name() + " " + network.device(), network.subnet().toString()))
+                Stream.of(network.name() + " " + nics(network, drbd), network.subnet().toString()))
         .toList();
+  }
+
+  private String nics(Network network, Layer.Drbd drbd) {
+    return cluster.nodesOf(drbd).stream()
+        .filter(network::isOn)
+        .map(node -> network.deviceOn(node).text())
+        .distinct()
+        .collect(Collectors.joining("/"));
   }
 
   /** The resync progress; empty if no resync is running. */

@@ -84,7 +84,9 @@ final class ReadinessProbeTest {
   void floatingIpIsLookedUpInTheKernel() {
     Stack stack = Stack.of(BASE);
     HealthCheck check =
-        new AddressEngine().healthCheck(stack.layer("ip"), stack.context().cluster()).orElseThrow();
+        new AddressEngine()
+            .healthCheck(stack.layer("ip"), new NodeName("n1"), stack.context().cluster())
+            .orElseThrow();
     assertThat(check.unit()).isEqualTo("cairn-address-ip.service");
     assertThat(check.tolerance()).isZero();
     assertThat(run("ip() { echo \"$*\"; }; " + check.script())).isEqualTo(new Result(0, ""));
@@ -187,7 +189,7 @@ final class ReadinessProbeTest {
 
   private static Optional<HealthCheck> check(Monitored engine, String keys) {
     Stack stack = stack(keys);
-    return engine.healthCheck(stack.layer("x"), stack.context().cluster());
+    return engine.healthCheck(stack.layer("x"), new NodeName("n1"), stack.context().cluster());
   }
 
   private static Stack stack(String keys) {

@@ -67,6 +67,41 @@ final class LabVmSpecsTest {
   }
 
   @Test
+  void haveOnlyTheirOwnNicsUnderTheirOwnNames() {
+    String text =
+        """
+        cluster: nics
+        nodes: { a: { ssh: root@10.1.0.5 }, b: { ssh: root@10.1.0.6 }, c: { ssh: root@10.2.0.7 } }
+        networks:
+          lan: { subnet: 10.1.0.0/24, interface: { a: eno1, b: enp3s0f0 } }
+          guests: { subnet: 10.3.0.0/24, interface: { a: eno2, b: enp3s0f0 } }
+          office: { subnet: 10.2.0.0/24, interface: eno1, nodes: [c] }
+        layers: { r0: { type: drbd, over: /dev/disk/by-id/virtio-a, nodes: [a, b], network: lan } }
+        """;
+    ParseResult.Parsed read = (ParseResult.Parsed) ClusterFile.parse("nics.yaml", text);
+
+    assertThat(
+            LabVmSpecs.of(read.file().cluster()).stream()
+                .flatMap(
+                    vm ->
+                        vm.cards().stream()
+                            .map(
+                                nic ->
+                                    "%s %s %s %s %s"
+                                        .formatted(
+                                            vm.name(),
+                                            vm.port(nic),
+                                            nic.name(),
+                                            nic.segment(),
+                                            nic.address().map(Subnet::toString).orElse("-")))))
+        .containsExactly(
+            "a port-0-0 eno1 lan 10.1.0.5/24",
+            "a port-0-1 eno2 lan -",
+            "b port-1-0 enp3s0f0 lan 10.1.0.6/24",
+            "c port-2-0 eno1 office 10.2.0.7/24");
+  }
+
+  @Test
   void haveOneDiskForItsPartitions() {
     LabVmSpec twin = twins(BY_ID + "virtio-store1-part1", BY_ID + "virtio-store1-part2").getFirst();
     assertThat(twin.disks()).extracting(LabVmSpec.Disk::serial).containsExactly("store1");
