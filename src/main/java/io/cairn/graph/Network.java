@@ -16,6 +16,7 @@ import java.util.TreeMap;
  * @param bridge the bridge on that NIC, for containers and VMs
  * @param gateway the default gateway of nodes and containers in it
  * @param ping the address that a node pings to monitor connectivity; the gateway by default
+ * @param mtu the MTU of its NICs and bridges, in bytes; left alone if omitted
  * @param devices the nodes that have the network, each with its NIC; empty if all nodes have it, on
  *     {@code device}
  */
@@ -26,6 +27,7 @@ public record Network(
     Optional<InterfaceName> bridge,
     Optional<IpAddress> gateway,
     Optional<IpAddress> ping,
+    Optional<Integer> mtu,
     Map<NodeName, InterfaceName> devices) {
   public Network {
     devices = Collections.unmodifiableMap(new TreeMap<>(devices));
@@ -38,7 +40,7 @@ public record Network(
       InterfaceName device,
       Optional<InterfaceName> bridge,
       Optional<IpAddress> gateway) {
-    this(name, subnet, device, bridge, gateway, Optional.empty(), Map.of());
+    this(name, subnet, device, bridge, gateway, Optional.empty(), Optional.empty(), Map.of());
   }
 
   /** Whether that node has the network. */

@@ -140,7 +140,15 @@ public final class Grammar {
               new Shape.Text(TextRule.ADDRESS),
               "the gateway",
               "With `failover: automatic`: an address that each node pings to monitor its connectivity to this network.",
-              "10.1.0.2"));
+              "10.1.0.2"),
+          Key.optional(
+              "mtu",
+              // from the least that IPv6 allows (RFC 8200, section 5) to the largest usual jumbo
+              // frame
+              new Shape.Count(1280, 9216),
+              "left as it is",
+              "The MTU of the NIC and the bridge, in bytes. Every switch between the nodes must carry it.",
+              "9000"));
 
   public static final Form LAB =
       Form.of(

@@ -211,6 +211,7 @@ public final class GraphBuilder {
         network.word("bridge").map(word -> new InterfaceName(word.text())),
         address(network, "gateway"),
         address(network, "ping"),
+        network.word("mtu").map(word -> Integer.valueOf(word.text())),
         said.namesNodes() ? nics : Map.of());
   }
 

@@ -34,6 +34,7 @@ final class NetworkChecks {
               draft.subnet(name).ifPresent(subnet -> subnet(network, subnet, earlier));
               draft.subnet(name).ifPresent(subnet -> earlier.put(name, subnet));
               network.word("gateway").ifPresent(gateway -> gateway(name, gateway));
+              network.word("mtu").ifPresent(mtu -> mtu(name, mtu));
             });
     bridges();
   }
@@ -74,6 +75,34 @@ final class NetworkChecks {
     draft
         .subnet(network)
         .ifPresent(subnet -> new HostAddressRules(problems).in(subnet, address, network, gateway));
+  }
+
+  private void mtu(String name, Value.Word mtu) {
+    draft.networks().keySet().stream()
+        .filter(other -> !other.equals(name))
+        .filter(
+            other ->
+                draft.nodeNames().stream()
+                    .anyMatch(
+                        node ->
+                            nic(name, node).isPresent()
+                                && nic(name, node).equals(nic(other, node))))
+        .findFirst()
+        .ifPresent(
+            other ->
+                problems.add(
+                    problems
+                        .at(ProblemCode.MTU_OF_SHARED_NIC, mtu.at())
+                        .saw(
+                            "'mtu' for '" + name + "', which shares a NIC with '" + other + "'", "")
+                        .because(
+                            "A NIC has one MTU, and Cairn configures each network in its own file.")
+                        .correct(
+                            "leave 'mtu' out, and set the MTU in the node's own configuration")));
+  }
+
+  private Optional<String> nic(String network, String node) {
+    return new DraftNetwork(draft.network(network)).nic(node).map(Value.Word::text);
   }
 
   /** Interface names are local to a node, so networks without a common node may share them. */

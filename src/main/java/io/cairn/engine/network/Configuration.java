@@ -23,6 +23,12 @@ sealed interface Configuration permits Ifupdown, Netplan, Networkd {
   /** Whether the configuration mentions that interface. */
   boolean names(String device);
 
+  /**
+   * Whether an MTU is declared, and Cairn's own file for the network does not set it. False without
+   * such a file: a foreign configuration may set it in ways that Cairn does not read.
+   */
+  boolean lacksMtu(DesiredNetwork wanted, Link device);
+
   /** The files to write for a network that is as declared but not persistent. */
   Decision persist(Decider asked);
 

@@ -3,8 +3,10 @@ package io.cairn.engine.network;
 import io.cairn.engine.step.Effect;
 import io.cairn.graph.net.InterfaceName;
 import io.cairn.graph.net.IpAddress;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /** The comparison of one declared network with the state of one node. */
 final class Decider {
@@ -40,7 +42,7 @@ final class Decider {
     if (device.isEmpty()) {
       return new Decision.Refuse(refusals.missing(facts));
     }
-    if (fits()) {
+    if (fits() && config.filter(c -> c.lacksMtu(wanted, device.get())).isEmpty()) {
       return config
           .filter(c -> isForgotten(c))
           .map(c -> c.persist(this))
@@ -72,7 +74,10 @@ final class Decider {
         after,
         down,
         isInUse(device) ? Effect.DISRUPTIVE : Effect.SAFE,
-        "the current state differs from the cluster file: " + NetworkRefusals.shown(facts, wanted));
+        fits()
+            ? "the declared MTU is not in the configuration"
+            : "the current state differs from the cluster file: "
+                + NetworkRefusals.shown(facts, wanted));
   }
 
   /** The interface's configuration moves to its bridge. */
@@ -85,10 +90,10 @@ final class Decider {
   }
 
   private Decision change(Configuration after, List<String> down, Effect effect, String why) {
-    return new Decision.Change(wanted, after, down, ups(), made(), effect, why);
+    return new Decision.Change(wanted, after, down, ups(), made(), formerMtus(), effect, why);
   }
 
-  /** Whether address, bridge and default route are as declared, whoever configured them. */
+  /** Whether address, bridge, MTU and default route are as declared, whoever configured them. */
   boolean fits() {
     Optional<Link> carrier = facts.link(wanted.carrier().text());
     boolean addressed =
@@ -104,7 +109,17 @@ final class Decider {
                     .filter(link -> link.master().equals(wanted.bridge().map(InterfaceName::text)))
                     .isPresent());
     boolean up = carrier.filter(link -> link.state() == Link.State.UP).isPresent();
-    return addressed && bridged && up && isRouted();
+    return addressed && bridged && up && isRouted() && formerMtus().isEmpty();
+  }
+
+  /** The existing interfaces whose MTU is not the declared one, each with its current MTU. */
+  private SequencedMap<String, Integer> formerMtus() {
+    SequencedMap<String, Integer> mtus = new LinkedHashMap<>();
+    wanted.interfaces().stream()
+        .flatMap(name -> facts.link(name).stream())
+        .filter(link -> wanted.mtu().filter(mtu -> mtu != link.mtu()).isPresent())
+        .forEach(link -> mtus.put(link.name(), link.mtu()));
+    return mtus;
   }
 
   // a default route over another interface is the administrator's choice, and is kept

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  *
  * @param address the node's own address in it; empty if only its containers have one
  * @param peers the other nodes' addresses in it, and the gateway: the hosts that may be pinged
+ * @param mtu of both the NIC and the bridge
+ * @param previous the address of the nearest earlier node, whose network is changed before this
+ *     one's
  */
 record DesiredNetwork(
     NetworkName network,
@@ -27,7 +30,9 @@ record DesiredNetwork(
     Optional<InterfaceName> bridge,
     Optional<Subnet> address,
     Optional<IpAddress> gateway,
-    List<IpAddress> peers) {
+    List<IpAddress> peers,
+    Optional<Integer> mtu,
+    Optional<IpAddress> previous) {
   DesiredNetwork {
     peers = List.copyOf(peers);
   }
@@ -41,7 +46,13 @@ record DesiredNetwork(
   String shown() {
     return carrier()
         + address.map(a -> " with " + a).orElse(" without an address")
-        + bridge.map(_ -> " over " + device).orElse("");
+        + bridge.map(_ -> " over " + device).orElse("")
+        + mtu.map(bytes -> " and MTU " + bytes).orElse("");
+  }
+
+  /** The NIC, then its bridge. */
+  List<String> interfaces() {
+    return Stream.concat(Stream.of(device), bridge.stream()).map(InterfaceName::text).toList();
   }
 
   /** Shell tests that all hold if the network is configured. */
@@ -66,6 +77,13 @@ record DesiredNetwork(
                 tests.add(
                     "[ -n \"$(ip -%s route show default)\" ]"
                         .formatted(router.isIpv4() ? "4" : "6")));
+    mtu.ifPresent(
+        bytes ->
+            interfaces()
+                .forEach(
+                    name ->
+                        tests.add(
+                            "[ \"$(cat /sys/class/net/%s/mtu)\" = %d ]".formatted(name, bytes))));
     return tests;
   }
 
@@ -119,6 +137,16 @@ record DesiredNetwork(
         network.bridge(),
         network.addressOf(node).map(own -> new Subnet(own, network.subnet().prefix())),
         network.gateway(),
-        peers);
+        peers,
+        network.mtu(),
+        network.mtu().flatMap(_ -> previous(Members.of(cluster, network), node)));
+  }
+
+  private static Optional<IpAddress> previous(Members members, Node node) {
+    return members.addresses().entrySet().stream()
+        .takeWhile(other -> !other.getKey().equals(node.name()))
+        .map(Map.Entry::getValue)
+        .reduce((_, later) -> later)
+        .filter(_ -> members.addresses().containsKey(node.name()));
   }
 }

@@ -94,6 +94,7 @@ final class FactsReader {
         Optional.of(json.path("link").asText()).filter(name -> !name.isEmpty()),
         up ? Link.State.UP : Link.State.DOWN,
         json.path("address").asText(),
+        json.path("mtu").asInt(),
         addresses);
   }
 

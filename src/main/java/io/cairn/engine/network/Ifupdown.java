@@ -61,6 +61,14 @@ record Ifupdown(SequencedMap<String, String> files) implements Configuration {
   }
 
   @Override
+  public boolean lacksMtu(DesiredNetwork wanted, Link device) {
+    return wanted.mtu().isPresent()
+        && ownFile(device.name()).isPresent()
+        && ifaces(device.name()).stream()
+            .noneMatch(stanza -> stanza.options().contains("mtu " + wanted.mtu().get()));
+  }
+
+  @Override
   public Decision persist(Decider asked) {
     return new IfupdownDecider(asked, this).persist();
   }

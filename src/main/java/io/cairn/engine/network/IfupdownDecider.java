@@ -82,6 +82,9 @@ final class IfupdownDecider {
     String text = config.files().getOrDefault(path, "");
     boolean takenOver = text.contains("\n" + IfupdownText.TAKEN_OVER);
     String renewed = takenOver ? text : IfupdownText.fresh(wanted, asked.gateway());
+    if (takenOver && config.lacksMtu(wanted, device)) {
+      return new Decision.Refuse(refusals.mtuNotIn(path));
+    }
     if (takenOver && !saysWhatIsWanted()) {
       return new Decision.Refuse(refusals.configured(describe()));
     }

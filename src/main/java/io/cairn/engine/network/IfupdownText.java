@@ -32,14 +32,18 @@ final class IfupdownText {
   /** The file of a network whose interface was not configured before. */
   static String fresh(DesiredNetwork wanted, Optional<IpAddress> gateway) {
     StringBuilder text = new StringBuilder(ManagedFile.HEADER);
-    wanted.bridge().ifPresent(_ -> port(text, wanted.device(), List.of()));
+    wanted.bridge().ifPresent(_ -> port(text, wanted.device(), mtu(wanted)));
     String carrier = wanted.carrier().text();
     text.append("auto ").append(carrier).append('\n');
     text.append("iface ").append(carrier).append(' ').append(family(wanted)).append(' ');
     text.append(wanted.address().isPresent() ? "static" : "manual").append('\n');
     wanted.address().ifPresent(own -> option(text, "address " + own));
     gateway.ifPresent(address -> option(text, "gateway " + address));
-    wanted.bridge().ifPresent(bridge -> bridge(text, bridge, wanted.device()));
+    wanted
+        .bridge()
+        .ifPresentOrElse(
+            bridge -> bridge(text, bridge, wanted),
+            () -> mtu(wanted).forEach(o -> option(text, o)));
     return text.toString();
   }
 
@@ -55,7 +59,10 @@ final class IfupdownText {
     List<String> mtu = new ArrayList<>();
     stanzas.forEach(s -> s.options().stream().filter(IfupdownText::isMtu).forEach(mtu::add));
     // a bridge has the smallest MTU of its ports
-    port(text, wanted.device(), mtu.stream().distinct().toList());
+    port(
+        text,
+        wanted.device(),
+        wanted.mtu().isPresent() ? mtu(wanted) : mtu.stream().distinct().toList());
     text.append("auto ").append(bridge).append('\n');
     boolean first = true;
     for (Stanza stanza : stanzas) {
@@ -64,11 +71,15 @@ final class IfupdownText {
       stanza.options().stream().filter(o -> !isMtu(o)).forEach(o -> option(text, o));
       if (first) {
         gateway.ifPresent(address -> option(text, "gateway " + address));
-        bridge(text, bridge, wanted.device());
+        bridge(text, bridge, wanted);
         first = false;
       }
     }
     return text.toString();
+  }
+
+  private static List<String> mtu(DesiredNetwork wanted) {
+    return wanted.mtu().map(bytes -> "mtu " + bytes).stream().toList();
   }
 
   private static boolean isMtu(String option) {
@@ -86,7 +97,8 @@ final class IfupdownText {
     text.append('\n');
   }
 
-  private static void bridge(StringBuilder text, InterfaceName bridge, InterfaceName device) {
+  private static void bridge(StringBuilder text, InterfaceName bridge, DesiredNetwork wanted) {
+    InterfaceName device = wanted.device();
     // without the spanning tree protocol and its delay, a port forwards as soon as it is up
     option(
         text,
@@ -99,6 +111,8 @@ final class IfupdownText {
         "pre-up ip link set dev %s address \"$(cat /sys/class/net/%s/address)\""
             .formatted(bridge, device));
     option(text, "pre-up ip link set dev %s up master %s".formatted(device, bridge));
+    // the dhcp method has no mtu option (interfaces(5)), and a running guest may hold the MTU down
+    mtu(wanted).forEach(mtu -> option(text, "pre-up ip link set dev %s %s".formatted(bridge, mtu)));
     option(text, "up ip link set dev %s up".formatted(bridge));
     // running containers keep their bridge while it is reconfigured
     option(text, "post-down ip link set dev %s nomaster || true".formatted(device));

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param master the bridge or bond whose port it is
  * @param lower its parent interface, as of a VLAN
  * @param hardwareAddress the MAC address
+ * @param mtu in bytes
  * @param addresses those of global scope
  */
 record Link(
@@ -23,6 +24,7 @@ record Link(
     Optional<String> lower,
     State state,
     String hardwareAddress,
+    int mtu,
     List<Subnet> addresses) {
   Link {
     addresses = List.copyOf(addresses);

@@ -187,6 +187,14 @@ record Netplan(SequencedMap<String, String> files) implements Configuration {
   }
 
   @Override
+  public boolean lacksMtu(DesiredNetwork wanted, Link device) {
+    return wanted.mtu().isPresent()
+        && files.containsKey(OWN + wanted.network() + ".yaml")
+        && definitionsOf(device.name(), device.hardwareAddress()).stream()
+            .noneMatch(one -> one.entries().text("mtu").equals(wanted.mtu().map(String::valueOf)));
+  }
+
+  @Override
   public Decision persist(Decider asked) {
     return new NetplanDecider(asked, this).persist();
   }

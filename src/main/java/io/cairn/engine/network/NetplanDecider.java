@@ -138,6 +138,9 @@ final class NetplanDecider {
   private Decision renew(Link device) {
     String text = config.files().getOrDefault(own, "");
     boolean takenOver = text.contains("\n" + NetplanText.TAKEN_OVER);
+    if (takenOver && config.lacksMtu(wanted, device)) {
+      return new Decision.Refuse(refusals.mtuNotIn(own));
+    }
     if (takenOver && !saysWhatIsWanted()) {
       return new Decision.Refuse(refusals.configured(describe(definitions(device))));
     }

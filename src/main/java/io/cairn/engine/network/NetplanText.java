@@ -119,14 +119,26 @@ final class NetplanText {
     String section = defined.map(Definition::section).orElse("ethernets");
     String id = defined.map(Definition::id).orElse(device.name());
     Entries network =
-        Entries.NONE.with("version", Text.of("2")).with(section, Entries.NONE.with(id, port));
+        Entries.NONE
+            .with("version", Text.of("2"))
+            .with(section, Entries.NONE.with(id, withMtu(port, asked)));
     if (asked.wanted().bridge().isPresent()) {
       String bridge = asked.wanted().bridge().get().text();
-      network = network.with("bridges", Entries.NONE.with(bridge, bridge(device, id, addressed)));
+      network =
+          network.with(
+              "bridges", Entries.NONE.with(bridge, withMtu(bridge(device, id, addressed), asked)));
     }
     return ManagedFile.HEADER
         + comment
         + NetplanYamlWriter.of(Entries.NONE.with("network", network));
+  }
+
+  private static Entries withMtu(Entries entries, Decider asked) {
+    return asked
+        .wanted()
+        .mtu()
+        .map(bytes -> entries.with("mtu", Text.of(bytes.toString())))
+        .orElse(entries);
   }
 
   private static Entries bridge(Link device, String port, Entries addressed) {

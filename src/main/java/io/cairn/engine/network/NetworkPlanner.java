@@ -198,6 +198,7 @@ final class NetworkPlanner {
                     "[ \"$(cat " + NetworkRollback.RESULT + ")\" = 'done' ]"));
     for (DesiredNetwork one : wanted) {
       step.guard(isThere(one));
+      carriesFullPackets(one).ifPresent(step::guard);
     }
     return step.guard(answersAgain())
         .runs(
@@ -217,6 +218,29 @@ final class NetworkPlanner {
 
   private static Guard isThere(DesiredNetwork wanted) {
     return Guard.that(wanted.shown() + " is configured", String.join("\n", wanted.tests()));
+  }
+
+  /**
+   * A switch without jumbo frames passes a small ping, and stalls replication. Later nodes may
+   * still have the former MTU, so only an earlier one is asked. ping(8) adds 8 bytes of ICMP header
+   * to the size, and {@code -M do} forbids fragments.
+   */
+  private static Optional<Guard> carriesFullPackets(DesiredNetwork wanted) {
+    return wanted
+        .previous()
+        .flatMap(
+            peer ->
+                wanted
+                    .mtu()
+                    .map(
+                        mtu ->
+                            Guard.that(
+                                "packets of %d bytes reach %s, if small ones do"
+                                    .formatted(mtu, peer),
+                                """
+            ! ping -q -c 1 -w 5 %1$s > /dev/null 2>&1 ||
+              ping -q -c 1 -w 5 -M 'do' -s %2$d %1$s > /dev/null"""
+                                    .formatted(peer, mtu - 8 - (peer.isIpv4() ? 20 : 40)))));
   }
 
   private static Guard answersAgain() {

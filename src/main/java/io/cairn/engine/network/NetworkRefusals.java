@@ -29,8 +29,16 @@ final class NetworkRefusals {
     return name
         + (addresses.isEmpty()
             ? " without an address"
-            : " with "
-                + addresses.stream().map(Subnet::toString).collect(Collectors.joining(", ")));
+            : " with " + addresses.stream().map(Subnet::toString).collect(Collectors.joining(", ")))
+        + wanted.mtu().map(_ -> mtus(facts, wanted)).orElse("");
+  }
+
+  private static String mtus(NetworkFacts facts, DesiredNetwork wanted) {
+    return wanted.interfaces().stream()
+        .flatMap(name -> facts.link(name).stream())
+        .map(link -> Integer.toString(link.mtu()))
+        .distinct()
+        .collect(Collectors.joining("/", " and MTU ", ""));
   }
 
   private Finding error(Code code) {
@@ -98,6 +106,14 @@ final class NetworkRefusals {
             "Cairn does not know the purpose of the existing configuration.",
             "Change the interface manually to match the cluster file, or correct the cluster"
                 + " file.");
+  }
+
+  Finding mtuNotIn(String file) {
+    return error(Code.NET_CONFIGURED_DIFFERENTLY)
+        .saw(file + " does not set the declared MTU", wanted.shown())
+        .because(
+            "Cairn does not regenerate settings that it has moved to a bridge.",
+            "Set the MTU of both the NIC and the bridge in that file, and apply again; or remove 'mtu' from the cluster file.");
   }
 
   Finding unwritten(Link device, String files) {

@@ -84,6 +84,16 @@ record Networkd(SequencedMap<String, String> files, Map<String, String> applied)
   }
 
   @Override
+  public boolean lacksMtu(DesiredNetwork wanted, Link device) {
+    String own = files.get(OWN + wanted.network() + "-" + device.name() + ".network");
+    return wanted.mtu().isPresent()
+        && own != null
+        && NetworkdFile.parse(own)
+            .values("Link", "MTUBytes")
+            .noneMatch(wanted.mtu().get().toString()::equals);
+  }
+
+  @Override
   public Decision persist(Decider asked) {
     return new NetworkdDecider(asked, this).persist();
   }

@@ -103,6 +103,9 @@ final class NetworkdDecider {
   private Decision renew(Link device) {
     String text = config.files().getOrDefault(own, "");
     boolean takenOver = text.contains("\n" + NetworkdText.TAKEN_OVER);
+    if (takenOver && config.lacksMtu(wanted, device)) {
+      return new Decision.Refuse(refusals.mtuNotIn(Networkd.OWN + wanted.network() + "-*.network"));
+    }
     if (takenOver && !saysWhatIsWanted(NetworkdFile.parse(text))) {
       return new Decision.Refuse(refusals.configured(describe()));
     }

@@ -16,6 +16,8 @@ final class NetworkdText {
   /** Marks a file whose settings were taken over from another; they are never regenerated. */
   static final String TAKEN_OVER = "# taken over from ";
 
+  private static final String MTU = "MTUBytes=";
+
   // see NetworkdWait
   private static final Section OPTIONAL = new Section("Link", List.of("RequiredForOnline=no"));
 
@@ -36,7 +38,7 @@ final class NetworkdText {
     List<Section> moved = new ArrayList<>();
     for (Section section : before.sections()) {
       if (section.name().equals("Link")) {
-        port.add(section);
+        port.add(asked.wanted().mtu().isPresent() ? withoutMtu(section) : section);
       } else if (!section.name().equals("Match")) {
         moved.add(section);
       }
@@ -58,12 +60,20 @@ final class NetworkdText {
         TAKEN_OVER + path + ", which counts no more for " + device.name() + "\n");
   }
 
+  private static Section withoutMtu(Section link) {
+    return new Section(
+        link.name(), link.settings().stream().filter(setting -> !setting.startsWith(MTU)).toList());
+  }
+
   private static SequencedMap<String, String> files(
       Decider asked, Link device, List<Section> hardware, List<Section> addressed, String comment) {
     String own = Networkd.OWN + asked.wanted().network() + "-";
     String carrier = asked.wanted().carrier().text();
     SequencedMap<String, String> files = new LinkedHashMap<>();
     List<Section> sections = new ArrayList<>();
+    List<Section> mtu =
+        asked.wanted().mtu().map(bytes -> new Section("Link", List.of(MTU + bytes))).stream()
+            .toList();
     if (asked.wanted().bridge().isPresent()) {
       // the hardware address, the spanning tree protocol: as with netplan, see NetplanText
       files.put(
@@ -80,12 +90,14 @@ final class NetworkdText {
                   new Section("Bridge", List.of("STP=no", "ForwardDelaySec=0")))));
       sections.add(new Section("Match", List.of("Name=" + device.name())));
       sections.addAll(hardware);
+      sections.addAll(mtu);
       sections.add(OPTIONAL);
       sections.add(new Section("Network", List.of("Bridge=" + carrier)));
       files.put(own + device.name() + ".network", text("", sections));
       sections.clear();
     }
     sections.add(new Section("Match", List.of("Name=" + carrier)));
+    sections.addAll(mtu);
     sections.add(OPTIONAL);
     sections.add(new Section("Network", List.of("ConfigureWithoutCarrier=yes")));
     sections.addAll(addressed);

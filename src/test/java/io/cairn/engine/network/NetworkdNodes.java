@@ -36,14 +36,19 @@ final class NetworkdNodes {
 
   /** Its files, without ifupdown; {@code with} says which program reads them. */
   static void files(NodeFactsBuilder node, String with, Map<String, String> files) {
-    StringBuilder reply = new StringBuilder("without ifup\n" + with + "\n");
+    node.reply(NetworkProbes.IFUPDOWN, "without ifup\n" + with + "\n" + listing(files));
+  }
+
+  /** Files as the probe lists them. */
+  static String listing(Map<String, String> files) {
+    StringBuilder reply = new StringBuilder();
     files.forEach(
         (path, text) -> {
           reply.append("d1".repeat(32)).append("  ").append(path).append('\n');
           reply.append("file ").append(path).append('\n');
           text.lines().forEach(line -> reply.append('|').append(line).append('\n'));
         });
-    node.reply(NetworkProbes.IFUPDOWN, reply.toString());
+    return reply.toString();
   }
 
   /** The files that the change of that node writes. */
