@@ -1,11 +1,13 @@
 package io.cairn.engine.raid;
 
+import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.DevicePath;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The mdadm commands for one array on one node. */
 record RaidCommands(RaidView view) {
@@ -104,6 +106,21 @@ record RaidCommands(RaidView view) {
   ManagedFile entry(String uuid) {
     return ManagedFile.block(
         RaidProbes.CONFIG, block(), "ARRAY " + local() + " metadata=1.2 UUID=" + uuid + "\n");
+  }
+
+  /**
+   * What mdadm.conf lacks for the array. Beside the administrator's own line Cairn adds none, and
+   * turns one that it wrote earlier into a comment: arrays.sh still finds the UUID there.
+   */
+  Optional<ManagedFile> missingEntry(String uuid) {
+    NodeFacts facts = view.facts().node();
+    ManagedFile entry = entry(uuid);
+    if (!MdadmConf.of(facts).lists(uuid)) {
+      return Optional.of(entry).filter(file -> !file.isIn(facts));
+    }
+    return entry.isIn(facts)
+        ? Optional.of(ManagedFile.block(RaidProbes.CONFIG, block(), "# " + entry.text()))
+        : Optional.empty();
   }
 
   Command stop() {

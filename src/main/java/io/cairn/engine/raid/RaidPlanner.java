@@ -150,15 +150,12 @@ final class RaidPlanner {
             .says("Assemble array " + view.layer().name(), "the array is not running")
             .guard(guards.isAbsent());
     view.members().forEach(member -> step.guard(guards.belongsTo(member.path(), uuid)));
-    ManagedFile entry = commands.entry(uuid);
     List<Command> run = new ArrayList<>();
     if (view.isAssembledHalfway()) {
       run.add(RaidCommands.stopIfThere(uuid));
     }
     run.addAll(List.of(commands.assemble(uuid), Command.SETTLE));
-    if (!entry.isIn(view.facts().node())) {
-      run.add(Command.put(entry));
-    }
+    commands.missingEntry(uuid).map(Command::put).ifPresent(run::add);
     if (view.layer().level() == RaidLevel.RAID10) {
       step.check(guards.isNotMisread());
     }
@@ -177,9 +174,14 @@ final class RaidPlanner {
     String uuid = array.uuid().get();
     List<Command> run = new ArrayList<>();
     List<String> why = new ArrayList<>();
-    if (!commands.entry(uuid).isIn(view.facts().node())) {
-      why.add("the array is not listed there");
-      run.add(Command.put(commands.entry(uuid)));
+    boolean hasOwnLine = MdadmConf.of(view.facts().node()).lists(uuid);
+    Optional<ManagedFile> entry = commands.missingEntry(uuid);
+    if (entry.isPresent()) {
+      why.add(
+          hasOwnLine
+              ? "the array is listed twice, which mdadm refuses"
+              : "the array is not listed there");
+      run.add(Command.put(entry.get()));
     }
     if (view.isMarkedAsBeingMade()) {
       why.add("its creation was interrupted just before completion");
@@ -188,14 +190,20 @@ final class RaidPlanner {
     if (run.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(
+    String intent =
+        hasOwnLine
+            ? "Keep only the administrator's line for " + view.layer().name() + " in mdadm.conf"
+            : "Add array " + view.layer().name() + " to mdadm.conf";
+    Step.Builder step =
         Step.layer(view.layer().name(), "name", view.node())
-            .says("Add array " + view.layer().name() + " to mdadm.conf", String.join("; ", why))
+            .says(intent, String.join("; ", why))
             .mark(PlanSymbol.CHANGE)
             .guard(guards.isThatOne(uuid))
             .runs(run)
-            .check(guards.isNamed())
-            .needs(Condition.node("packages", view.node()))
-            .build());
+            .needs(Condition.node("packages", view.node()));
+    if (!hasOwnLine) {
+      step.check(guards.isNamed());
+    }
+    return Optional.of(step.build());
   }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 record UndeclaredArrays(NodeName node, List<RaidView> views, RaidFacts facts) {
   private static final Pattern ENTRY =
-      Pattern.compile("(?m)^# BEGIN Cairn array (\\S+)\\nARRAY .*\\bUUID=([0-9a-f:]+)$");
+      Pattern.compile("(?m)^# BEGIN Cairn array (\\S+)\\n(?:# )?ARRAY .*\\bUUID=([0-9a-f:]+)$");
 
   UndeclaredArrays {
     views = List.copyOf(views);

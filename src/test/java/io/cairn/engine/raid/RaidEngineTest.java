@@ -34,8 +34,8 @@ class RaidEngineTest {
       hdd: { type: raid1, over: [%s, %s], nodes: [n1] }
       """
           .formatted(A, B);
-  private static final String UUID = "1111aaaa:2222bbbb:3333cccc:4444dddd";
-  private static final String ENTRY =
+  static final String UUID = "1111aaaa:2222bbbb:3333cccc:4444dddd";
+  static final String ENTRY =
       """
       # BEGIN Cairn array hdd
       ARRAY /dev/md/hdd metadata=1.2 UUID=%s
@@ -64,7 +64,7 @@ class RaidEngineTest {
       """
           .formatted(UUID);
 
-  private static Stack with(String arrays, String members, String config) {
+  static Stack with(String arrays, String members, String config) {
     Stack stack = Stack.of(LAYERS).with(ENGINE);
     stack
         .node("n1")
@@ -93,7 +93,7 @@ class RaidEngineTest {
     return with(arrays, members(superblock(UUID), "exit 2\n"), ENTRY);
   }
 
-  private static String members(String a, String b) {
+  static String members(String a, String b) {
     return "member " + A + "\n" + a + "member " + B + "\n" + b;
   }
 
