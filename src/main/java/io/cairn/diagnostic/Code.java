@@ -198,6 +198,8 @@ public enum Code implements MessageCode {
   LVM_SNAPSHOT_INVALID("LVM-48", "Snapshot is invalid"),
   LVM_SNAPSHOT_CANNOT_GROW("LVM-49", "Snapshot cannot be extended"),
   LVM_MIXED_SECTOR_SIZES("LVM-50", "Mixed sector sizes in one volume group"),
+  LVM_EXISTING_NOT_FOUND("LVM-51", "Existing volume group not found"),
+  LVM_EXISTING_ON_DRBD("LVM-52", "Existing volume group is on DRBD"),
 
   LXC_RUNS_TWICE("LXC-01", "Container running on two nodes"),
   LXC_ROOTFS_MISSING("LXC-02", "Container root file system missing"),

@@ -113,6 +113,10 @@ public enum ProblemCode implements MessageCode {
   SCHEDULE_TWICE("FILE-95", MEANING, "Two snapshot schedules with the same period"),
   NO_SCHEDULE("FILE-96", MEANING, "Layer cannot have scheduled snapshots"),
   SCHEDULES_MANY("FILE-97", MEANING, "Too many snapshots for one volume group"),
+  EXISTING_OVER_LAYER("FILE-116", MEANING, "Existing volume group over DRBD or another layer"),
+  EXISTING_WITHOUT_DEVICES(
+      "FILE-117", MEANING, "Placement in a volume group without declared devices"),
+  GROUP_WITHOUT_DEVICES("FILE-118", MEANING, "New volume group without physical volumes"),
 
   CASE_ONLY("FILE-70", WARNING, "Names that differ only in case"),
   KERNEL_NAME("FILE-71", WARNING, "Disk name is not persistent"),

@@ -51,6 +51,14 @@ public sealed interface Below {
     }
   }
 
+  /** No {@code over}: the devices of an existing volume group need not be declared. */
+  record Undeclared() implements Local {
+    @Override
+    public List<Ground> grounds() {
+      return List.of();
+    }
+  }
+
   /** A different value per node, in file order. */
   record PerNode(Map<NodeName, Local> byNode) implements Below {
     public PerNode {

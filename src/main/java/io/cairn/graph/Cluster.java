@@ -208,7 +208,7 @@ public final class Cluster {
   /** The layers and disks directly below the layer on that node, in file order. */
   public List<Below.Ground> allBelow(Layer layer, NodeName node) {
     List<Below.Ground> grounds = layer.over().on(node);
-    if (grounds.isEmpty()) {
+    if (grounds.isEmpty() && !(layer.over() instanceof Below.Undeclared)) {
       throw new NoSuchElementException(layer.name() + " is over nothing on " + node);
     }
     return grounds;

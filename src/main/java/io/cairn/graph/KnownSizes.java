@@ -77,7 +77,8 @@ public final class KnownSizes {
     return switch (layer) {
       case Layer.Partition partition -> partition.size();
       case Layer.Raid raid -> all(layer).map(members -> raid.level().capacity(members));
-      case Layer.VolumeGroup group -> group(group);
+      // the file does not tell how much of an existing group is free
+      case Layer.VolumeGroup group -> group.isExisting() ? Optional.empty() : group(group);
       case Layer.LogicalVolume volume -> volume(volume, volume.size());
       case Layer.ThinPool pool -> volume(pool, pool.size());
       case Layer.ThinVolume volume -> Optional.of(Extents.holding(volume.size()).size());

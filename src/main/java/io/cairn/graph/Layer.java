@@ -99,8 +99,14 @@ public sealed interface Layer {
   /** An LVM volume that provides a block device. */
   sealed interface Volume extends InGroup permits LogicalVolume, ThinVolume {}
 
-  /** An LVM volume group. */
-  record VolumeGroup(LayerName name, Below over, List<NodeName> declaredNodes) implements Lvm {
+  /**
+   * An LVM volume group.
+   *
+   * @param isExisting whether it is the administrator's: Cairn manages only its own volumes in it.
+   *     It is then over disks, or over nothing.
+   */
+  record VolumeGroup(LayerName name, Below over, List<NodeName> declaredNodes, boolean isExisting)
+      implements Lvm {
     public VolumeGroup {
       declaredNodes = List.copyOf(declaredNodes);
     }

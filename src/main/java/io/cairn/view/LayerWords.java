@@ -25,7 +25,7 @@ public final class LayerWords {
             .map(Below.Ground::text)
             .distinct()
             .collect(Collectors.joining(", "));
-    return layer.typeName() + " over " + over;
+    return over.isEmpty() ? "existing " + layer.typeName() : layer.typeName() + " over " + over;
   }
 
   /**

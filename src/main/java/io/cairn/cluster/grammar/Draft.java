@@ -127,6 +127,11 @@ public record Draft(
     };
   }
 
+  /** Whether the layer has {@code existing: true}. */
+  public static boolean isExisting(Value.Fields layer) {
+    return layer.word("existing").filter(word -> FieldValues.isTrue(word.text())).isPresent();
+  }
+
   public static boolean isDisk(Value.Word over) {
     return over.text().startsWith("/");
   }

@@ -137,6 +137,9 @@ public record DraftStack(
         return layer.words(key).map(words -> words.all().stream().map(Value.Word::text).toList());
       }
     }
+    if (Draft.isExisting(layer) && layer.omits("over")) {
+      return common(draft, List.of(), inFile, known);
+    }
     return layer
         .value("over")
         .flatMap(

@@ -8,6 +8,7 @@ import static io.cairn.cluster.grammar.FieldValues.texts;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Backup;
+import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.ClusterName;
 import io.cairn.graph.Failover;
@@ -219,7 +220,10 @@ public final class GraphBuilder {
   public static Layer layer(LayerName name, Value.Fields layer) {
     return LayerGrammar.type(text(layer, "type"))
         .maker()
-        .make(name, FieldValues.over(layer.value("over").orElseThrow()), layer);
+        .make(
+            name,
+            layer.value("over").map(FieldValues::over).orElseGet(Below.Undeclared::new),
+            layer);
   }
 
   private static LabHints lab(Value.Fields lab) {

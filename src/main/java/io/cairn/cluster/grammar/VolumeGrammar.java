@@ -70,11 +70,21 @@ final class VolumeGrammar {
               ProvidedKind.REPLICA),
           "A physical volume is a block device.",
           Form.of(
-              typeKey("vg"),
-              overSeveral("The physical volumes: one device or a list.", "[hdd, ssd]"),
-              nodes()),
+                  typeKey("vg"),
+                  overSeveral(
+                      "The physical volumes: one device or a list. With `existing`, only `on` and `cache` need it.",
+                      "[hdd, ssd]"),
+                  nodes(),
+                  Key.optional(
+                      "existing",
+                      new Shape.Flag(),
+                      "false",
+                      "Whether the volume group is already there, such as the system's. Cairn manages its own logical volumes in it, and changes nothing else.",
+                      "true"))
+              .instead("over", "existing"),
           VolumePages.GROUP,
-          (name, over, layer) -> new Layer.VolumeGroup(name, over, FieldValues.nodes(layer)));
+          (name, over, layer) ->
+              new Layer.VolumeGroup(name, over, FieldValues.nodes(layer), Draft.isExisting(layer)));
 
   static final LayerType VOLUME =
       new LayerType(

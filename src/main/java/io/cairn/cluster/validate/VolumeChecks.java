@@ -259,14 +259,16 @@ final class VolumeChecks {
     return switch (Draft.type(layer).offers()) {
       case ARRAY, REPLICA -> true;
       case VOLUME ->
-          layer
-              .value("on")
-              .map(on -> Draft.words(on, node))
-              .orElseGet(() -> physicalVolumes(layer, node))
-              .stream()
-              .allMatch(below -> isRedundant(below, node));
+          !physicalVolumes(layer, node).isEmpty()
+              && layer
+                  .value("on")
+                  .map(on -> Draft.words(on, node))
+                  .orElseGet(() -> physicalVolumes(layer, node))
+                  .stream()
+                  .allMatch(below -> isRedundant(below, node));
       case GROUP, POOL, THIN ->
-          Draft.over(layer, node).stream().allMatch(below -> isRedundant(below, node));
+          !Draft.isExisting(layer)
+              && Draft.over(layer, node).stream().allMatch(below -> isRedundant(below, node));
       case DISK, PARTITION, FILE_SYSTEM, SHARED, NOTHING, MACHINE, ADDRESS, SERVICE -> false;
     };
   }

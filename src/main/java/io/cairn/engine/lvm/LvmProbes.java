@@ -74,7 +74,7 @@ final class LvmProbes {
       probes.add(LvmPaths.started(group.name()).probe());
       probes.add(new PoolCreationMarker(group.name()).probe());
       cluster.allBelow(group, node).stream()
-          .filter(ground -> BlankDevice.isToBeProven(ground, cluster))
+          .filter(ground -> !group.isExisting() && BlankDevice.isToBeProven(ground, cluster))
           .forEach(ground -> probes.add(BlankDevice.probe(Probe.path(ground, node, cluster))));
       Units.active(group, cluster)
           .ifPresent(
@@ -82,6 +82,9 @@ final class LvmProbes {
                 probes.add(Probe.file(Units.path(unit)));
                 probes.add(Probe.file(LvmPaths.SCRIPT));
               });
+      if (group.isExisting()) {
+        probes.add(Probe.file(LvmPaths.EXISTING_SCRIPT));
+      }
       for (Layer.ThinPool pool : new VgLayers(group, cluster).pools()) {
         probes.add(Probe.file(LvmPaths.profile(pool.name())));
         pool.was().ifPresent(was -> probes.add(Probe.file(LvmPaths.profile(was))));

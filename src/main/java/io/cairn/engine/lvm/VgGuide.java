@@ -32,7 +32,10 @@ record VgGuide(Layer.VolumeGroup layer, Cluster cluster) implements LayerGuide {
                               Extents.DATA_START,
                               Extents.ofDevice(size, Extents.DATA_START))));
     }
-    if (division.isEmpty()) {
+    if (layer.isExisting()) {
+      sentences.add(
+          "The volume group exists already. Cairn's volumes share the space that the others leave.");
+    } else if (division.isEmpty()) {
       sentences.add(
           "The size depends on "
               + measure.below(layer)

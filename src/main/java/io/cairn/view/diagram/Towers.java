@@ -40,7 +40,7 @@ record Towers(Stacks stacks, NodeName node) {
     for (Layer layer : here) {
       List<Below.Ground> below = below(layer);
       boolean isLowest =
-          below.size() > 1
+          below.size() != 1
               || below.getFirst() instanceof Below.OnDisk
               || isRemote(below.getFirst())
               || joined.containsAll(below);
@@ -54,7 +54,14 @@ record Towers(Stacks stacks, NodeName node) {
                 new Block(
                     Optional.empty(),
                     Stroke.SOLID,
-                    foot.getKey().stream().flatMap(ground -> listed(ground, "").stream()).toList(),
+                    foot.getKey().isEmpty()
+                        ? List.of(
+                            new Row(
+                                new Cell(Color.FAINT, "existing devices"),
+                                new Cell(Color.FAINT, "")))
+                        : foot.getKey().stream()
+                            .flatMap(ground -> listed(ground, "").stream())
+                            .toList(),
                     foot.getValue().stream().map(layer -> block(layer, joined)).toList()))
         .toList();
   }

@@ -106,7 +106,10 @@ public final class ExplanationText {
     told.over()
         .forEach(
             (grounds, nodes) ->
-                wrap("over " + String.join(", ", grounds) + on(nodes, told.over().size())));
+                wrap(
+                    "over "
+                        + (grounds.isEmpty() ? "existing devices" : String.join(", ", grounds))
+                        + on(nodes, told.over().size())));
     List<List<Cell>> rows = new ArrayList<>();
     for (LayerTree.Line line : told.stack()) {
       Layer layer = line.layer();

@@ -70,7 +70,7 @@ public record LvmNodeRules(NodeName node, PvVisibility view, LvmFacts facts) {
                       "Logical volumes on the missing device are incomplete.",
                       "Reconnect the device. To identify it:\n  pvs --options"
                           + " pv_name,pv_uuid,vg_name,pv_missing"
-                          + (isDeclared(group.get())
+                          + (isManaged(group.get())
                               ? "\nIf it was a cache SSD, check whether it can be removed without data loss:\n"
                                   + "  cairn replace "
                                   + node
@@ -90,7 +90,7 @@ public record LvmNodeRules(NodeName node, PvVisibility view, LvmFacts facts) {
       case LvmWarning.Unreadable(_, var device) when isHeldBack(device) -> Optional.empty();
       case LvmWarning.Unreadable(var text, _) -> Optional.of(other(text));
       // the plan repairs Cairn's own groups
-      case LvmWarning.Uneven(_, var group) when group.isEmpty() || isDeclared(group.get()) ->
+      case LvmWarning.Uneven(_, var group) when group.isEmpty() || isManaged(group.get()) ->
           Optional.empty();
       case LvmWarning.Uneven(var text, _) -> Optional.of(other(text));
       case LvmWarning.Other(var text) -> Optional.of(other(text));
@@ -253,8 +253,7 @@ public record LvmNodeRules(NodeName node, PvVisibility view, LvmFacts facts) {
 
   /** A foreign physical volume that LVM sees now, and that the filter would hide. */
   private Optional<Finding> lost(Pv pv, DeviceFilter ours) {
-    if (!DevicePath.isValid(pv.path())
-        || (pv.group().isPresent() && isDeclared(pv.group().get()))) {
+    if (!DevicePath.isValid(pv.path()) || (pv.group().isPresent() && isManaged(pv.group().get()))) {
       return Optional.empty();
     }
     return facts
@@ -275,6 +274,12 @@ public record LvmNodeRules(NodeName node, PvVisibility view, LvmFacts facts) {
                             + " requires LVM to scan logical volumes, Cairn's filter accepts only the declared"
                             + " ones.",
                         "Declare the volume group, or move it off that logical volume."));
+  }
+
+  /** Whether the group is declared, and not as existing. */
+  private boolean isManaged(String group) {
+    return view.groups().stream()
+        .anyMatch(layer -> layer.name().text().equals(group) && !layer.isExisting());
   }
 
   private boolean isDeclared(String group) {

@@ -59,7 +59,10 @@ public record VgRules(VgLayers layers, NodeName node, Context context, LvmFacts 
       return findings;
     }
     Optional<Vg> group = facts.group(layers.name());
-    if (group.isPresent()) {
+    if (layers.isExisting()) {
+      findings.addAll(new ExistingVgRules(layers, node, context, facts).findings());
+      group.flatMap(this::extents).ifPresent(findings::add);
+    } else if (group.isPresent()) {
       foreign(group.get()).ifPresent(findings::add);
       findings.addAll(
           VgExtension.of(layers, node, context, facts)

@@ -18,14 +18,19 @@ import java.util.stream.Collectors;
  * The guards and checks for one volume group.
  *
  * @param foreign duplicate physical volumes of foreign groups; LVM warns about them in every report
+ * @param isExisting whether the group is the administrator's, and needs no tag
  */
-public record LvmGuards(LayerName group, String tag, List<String> foreign) {
+public record LvmGuards(LayerName group, String tag, List<String> foreign, boolean isExisting) {
   public LvmGuards {
     foreign = List.copyOf(foreign);
   }
 
   LvmGuards(LayerName group, String tag) {
     this(group, tag, List.of());
+  }
+
+  LvmGuards(LayerName group, String tag, List<String> foreign) {
+    this(group, tag, foreign, false);
   }
 
   // LVM only warns, and exits 0, when a physical volume is duplicate or missing
@@ -46,8 +51,17 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
             + ")\n";
   }
 
-  /** The volume group is managed by Cairn, and has no missing or duplicate physical volume. */
+  /**
+   * The volume group is managed by Cairn or declared as existing, and has no missing or duplicate
+   * physical volume.
+   */
   public Guard isOurs() {
+    if (isExisting) {
+      return Guard.that(
+          group + " exists, and LVM sees each of its physical volumes once",
+          ask("vgs", "vg_missing_pv_count", group.text())
+              + "set -- $said\n[ \"$1\" = 0 ] || { echo \"$1 devices are missing\"; exit 1; }");
+    }
     return Guard.that(
         group + " is managed by Cairn, and LVM sees each of its physical volumes once",
         ask("vgs", "vg_missing_pv_count,vg_tags", group.text())
@@ -364,6 +378,14 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign) {
         found=$(LVM_SUPPRESS_FD_WARNINGS=1 lvs --noheadings --options lv_name --select 'vg_name=%s && lv_active!=active && lv_skip_activation!="skip activation"')
         [ -z "$found" ] || { echo "inactive: $found"; exit 1; }"""
             .formatted(group));
+  }
+
+  /** That volume is active (lvs(8), fifth character of the attributes). */
+  public Guard isActive(String volume) {
+    return Guard.that(
+        volume + " is active",
+        ask("lvs", "lv_attr", group + "/" + volume)
+            + "set -- $said\ncase $1 in ????a*) ;; *) echo \"attributes: $1\"; exit 1 ;; esac");
   }
 
   /** No volume of the group has a device. */

@@ -1,6 +1,8 @@
 package io.cairn.engine.lvm.command;
 
 import io.cairn.engine.lvm.state.LvmPaths;
+import io.cairn.engine.lvm.state.VgLayers;
+import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
@@ -9,6 +11,7 @@ import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -43,6 +46,9 @@ public final class VgUnit {
 
   public static ManagedFile file(
       Layer.VolumeGroup group, NodeName node, List<DevicePath> devices, Cluster cluster, Use use) {
+    if (group.isExisting()) {
+      return existing(new VgLayers(group, cluster).at(node));
+    }
     String arguments =
         group.name() + " " + Shell.join(devices.stream().map(DevicePath::text).toList());
     return ManagedFile.whole(
@@ -51,7 +57,31 @@ public final class VgUnit {
             .mobility(group)
             .resource()
             .map(base -> moving(group, base, arguments, cluster, use))
-            .orElseGet(() -> lasting(group, arguments, Units.afterGroups(group, node, cluster))));
+            .orElseGet(
+                () ->
+                    lasting(
+                        group,
+                        LvmPaths.SCRIPT,
+                        "boot " + arguments,
+                        Units.afterGroups(group, node, cluster))));
+  }
+
+  /** The unit of an existing group, which activates only Cairn's volumes. */
+  private static ManagedFile existing(VgLayers layers) {
+    List<String> words =
+        new ArrayList<>(
+            List.of(layers.name().text(), SnapshotTags.cluster(layers.cluster().name())));
+    layers.all().forEach(volume -> words.add(volume.name().text()));
+    return ManagedFile.whole(
+        Units.path(Units.group(layers.name())),
+        lasting(layers.group(), LvmPaths.EXISTING_SCRIPT, Shell.join(words), ""));
+  }
+
+  /** The script that the units of existing groups run. */
+  public static ManagedFile existingScript() {
+    return ManagedFile.whole(
+            LvmPaths.EXISTING_SCRIPT, Script.resource(VgUnit.class, "lvm-existing.sh").text())
+        .checkedBy("sh", "-n", ManagedFile.CANDIDATE);
   }
 
   // LVM checks the metadata of thin pools first, which took half an hour with many snapshots
@@ -84,7 +114,8 @@ public final class VgUnit {
 
   // not after sysinit.target, which waits for the file systems of /etc/fstab; they may need this
   // group
-  private static String lasting(Layer.VolumeGroup group, String arguments, String after) {
+  private static String lasting(
+      Layer.VolumeGroup group, String script, String arguments, String after) {
     return Script.of(
             """
             [Unit]
@@ -98,14 +129,14 @@ public final class VgUnit {
             [Service]
             Type=oneshot
             RemainAfterExit=yes
-            ExecStart=/bin/sh @script@ boot @arguments@
+            ExecStart=/bin/sh @script@ @arguments@
             TimeoutStartSec=infinity
 
             [Install]
             WantedBy=local-fs.target
             """)
         .withShell("vg", group.name())
-        .withShell("script", LvmPaths.SCRIPT)
+        .withShell("script", script)
         .withShell("arguments", arguments)
         .withShell("afterLowerVgs", after)
         .text();

@@ -48,6 +48,9 @@ public record LostCacheDevice(VgLayers layers, NodeName node, Context context, L
             .group(layers.name())
             .filter(group -> group.tags().contains(SnapshotTags.cluster(context.cluster().name())))
             .isPresent();
+    if (layers.isExisting()) {
+      return Optional.of(layers.name() + " has 'existing: true', so Cairn does not repair it");
+    }
     if (!isOurs) {
       return Optional.of(layers.name() + " was not created by Cairn");
     }

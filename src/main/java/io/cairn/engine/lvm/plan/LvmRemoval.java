@@ -61,7 +61,7 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
       context
           .facts(node)
           .map(LvmFacts::of)
-          .filter(this::isOurs)
+          .filter(facts -> layers.isExisting() || isOurs(facts))
           .ifPresent(
               facts -> {
                 Set<String> named = named(facts);
@@ -77,7 +77,7 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
 
   private boolean goesWithIt(Lv volume) {
     return switch (layer) {
-      case Layer.VolumeGroup _ -> true;
+      case Layer.VolumeGroup group -> !group.isExisting();
       case Layer.ThinPool pool -> volume.pool().filter(pool.name().text()::equals).isPresent();
       // a thin snapshot does not depend on its origin
       default ->
@@ -204,21 +204,24 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
 
   /** Whether the volume's cache exists and is not attached. */
   private boolean isLoose(Layer.LogicalVolume volume, LvmFacts facts) {
-    return facts.volume(layers.name(), AttachedCache.nameBeforeAttach(volume)).isPresent();
+    return facts
+        .volume(layers.name(), AttachedCache.nameBeforeAttach(volume))
+        .filter(cache -> !layers.isExisting() || cache.tags().contains(guards().tag()))
+        .isPresent();
   }
 
   private List<Step> group(NodeName node, LvmFacts facts) {
     List<Step> steps = new ArrayList<>();
-    if (isOurs(facts)) {
+    if (!layers.isExisting() && isOurs(facts)) {
       steps.add(remove(node));
-    } else if (isLeft(node, facts)) {
+    } else if (!layers.isExisting() && isLeft(node, facts)) {
       steps.add(unlabel(node, facts));
     }
     List<String> files =
         VgPlanner.files(layers, node, context).stream()
             .map(ManagedFile::path)
             // all groups share the script
-            .filter(path -> !path.equals(LvmPaths.SCRIPT))
+            .filter(path -> !path.equals(LvmPaths.SCRIPT) && !path.equals(LvmPaths.EXISTING_SCRIPT))
             .filter(path -> facts.node().file(path).found().isPresent())
             .toList();
     if (!files.isEmpty()) {
@@ -344,12 +347,15 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
     if (files.contains(Units.path(Units.group(layer.name())))) {
       commands.add(UnitCommands.RELOAD);
     }
-    return Step.layer(layer.name(), "clean", node)
-        .says(
+    Step.Builder step = Step.layer(layer.name(), "clean", node);
+    // the administrator's volumes stay active
+    if (!layers.isExisting()) {
+      step.guard(guards().isInactive());
+    }
+    return step.says(
             "Remove the activation unit and thin pool profiles of " + layers.name(),
             "the files still exist")
         .mark(PlanSymbol.DESTROY)
-        .guard(guards().isInactive())
         .runs(commands)
         .needs(aboveGone(node))
         .needs(removed(layer, node), Condition.stopped(layer.name(), node))

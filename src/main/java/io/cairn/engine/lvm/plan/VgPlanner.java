@@ -64,7 +64,8 @@ public final class VgPlanner {
                     LvmFacts.of(facts).foreignDuplicates(VgLayers.all(context.cluster())).stream())
             .distinct()
             .sorted()
-            .toList());
+            .toList(),
+        layers.isExisting());
   }
 
   /** The steps on every node of the volume group, active there or not. */
@@ -90,7 +91,7 @@ public final class VgPlanner {
     VgRepair vgRepair = new VgRepair(layers, node, context, facts);
     steps.addAll(vgRepair.steps());
     steps.addAll(new VolumeRenaming(layers, node, context, facts).steps());
-    if (group.isEmpty() || vgRepair.isHalfMade()) {
+    if (!layers.isExisting() && (group.isEmpty() || vgRepair.isHalfMade())) {
       steps.add(create());
     }
     new Autoactivation(layers, node, context, facts).end().ifPresent(steps::add);
@@ -98,7 +99,7 @@ public final class VgPlanner {
     if (layers.isReplicated() && !facts.isRunning(Units.group(layers.name()))) {
       steps.add(start(layers, node, context));
     } else if (group.isPresent() && !inactive().isEmpty()) {
-      steps.add(activate());
+      steps.add(layers.isExisting() ? activateOwn() : activate());
     }
     steps.addAll(new LvPlanner(layers, node, context, facts).steps());
     steps.addAll(new VolumeGrowth(layers, node, context, facts).steps());
@@ -179,6 +180,9 @@ public final class VgPlanner {
     layers.pools().forEach(pool -> files.add(LvmConfig.profile(pool)));
     if (lowest(node, context).equals(layers.group())) {
       files.add(VgUnit.script());
+    }
+    if (layers.isExisting()) {
+      files.add(VgUnit.existingScript());
     }
     files.add(unit(layers, node, context, VgUnit.Use.DECLARED));
     return List.copyOf(files);
@@ -333,6 +337,30 @@ public final class VgPlanner {
         .runs(
             Command.exec("vgchange", "--activate", "y", "--", layers.name().text()), Command.SETTLE)
         .check(guards.isActive())
+        .needs(below(layers, node, context))
+        .needs(VgRepair.repaired(layers.name(), node))
+        .provides(active(layers, node))
+        .build();
+  }
+
+  /** Activates Cairn's volumes one by one: vgchange would activate the administrator's too. */
+  private Step activateOwn() {
+    Step.Builder step =
+        Step.layer(layers.name(), "activate", node)
+            .says(
+                "Activate Cairn's logical volumes in " + layers.name(),
+                inactive().stream().map(Lv::name).collect(Collectors.joining(", "))
+                    + " is not active")
+            .mark(PlanSymbol.CHANGE)
+            .guard(guards.isOurs());
+    for (Lv volume : inactive()) {
+      step.guard(guards.isOurs(volume.name(), volume.type()))
+          .runs(
+              Command.exec(
+                  "lvchange", "--activate", "y", "--", layers.name() + "/" + volume.name()))
+          .check(guards.isActive(volume.name()));
+    }
+    return step.runs(Command.SETTLE)
         .needs(below(layers, node, context))
         .needs(VgRepair.repaired(layers.name(), node))
         .provides(active(layers, node))

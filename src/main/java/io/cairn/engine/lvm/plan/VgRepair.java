@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The repair of a group after interrupted LVM commands: metadata that is inconsistent or missing on
@@ -37,6 +38,9 @@ record VgRepair(VgLayers layers, NodeName node, Context context, LvmFacts facts)
   }
 
   List<Step> steps() {
+    if (layers.isExisting()) {
+      return ofOwnVolumes();
+    }
     List<Step> steps = new ArrayList<>();
     if (isOurs()) {
       even().ifPresent(steps::add);
@@ -49,6 +53,9 @@ record VgRepair(VgLayers layers, NodeName node, Context context, LvmFacts facts)
 
   /** The repairs needed before the group's removal, which disposes of the rest. */
   List<Step> beforeRemoval() {
+    if (layers.isExisting()) {
+      return ofOwnVolumes();
+    }
     List<Step> steps = new ArrayList<>();
     if (isOurs()) {
       even().ifPresent(steps::add);
@@ -56,6 +63,13 @@ record VgRepair(VgLayers layers, NodeName node, Context context, LvmFacts facts)
       steps.addAll(finish());
     }
     return steps;
+  }
+
+  /** The metadata of an existing group is for its administrator to repair. */
+  private List<Step> ofOwnVolumes() {
+    return facts.group(layers.name()).isEmpty()
+        ? List.of()
+        : Stream.concat(tidy().stream(), finish().stream()).toList();
   }
 
   private List<Step> finish() {
@@ -125,6 +139,7 @@ record VgRepair(VgLayers layers, NodeName node, Context context, LvmFacts facts)
   boolean isHalfMade() {
     List<Pv> members = facts.members(layers.name());
     return isOurs()
+        && !layers.isExisting()
         && LvmPaths.started(layers.name()).isThere(facts.node())
         && facts.volumes(layers.name()).isEmpty()
         && facts.leftOf(layers.name()).isEmpty()
@@ -181,7 +196,11 @@ record VgRepair(VgLayers layers, NodeName node, Context context, LvmFacts facts)
     if (!making.isThere(facts.node())) {
       return Optional.empty();
     }
-    List<Lv> left = facts.leftOf(layers.name());
+    // in an existing group, a volume without Cairn's tag may be the administrator's
+    List<Lv> left =
+        facts.leftOf(layers.name()).stream()
+            .filter(volume -> !layers.isExisting() || volume.tags().contains(guards().tag()))
+            .toList();
     Step.Builder step =
         left.isEmpty()
             ? step(

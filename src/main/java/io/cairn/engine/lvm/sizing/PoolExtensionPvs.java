@@ -26,7 +26,8 @@ public record PoolExtensionPvs(LayerName group, LayerName pool, LvmFacts facts) 
   public static boolean isLimited(
       Layer.ThinPool pool, VgLayers layers, NodeName node, Context context) {
     List<DevicePath> on = ExtentAllocation.place(pool.on(), node, context);
-    return !on.isEmpty() && !on.containsAll(context.devicesBelow(layers.group(), node));
+    return !on.isEmpty()
+        && (layers.isExisting() || !on.containsAll(context.devicesBelow(layers.group(), node)));
   }
 
   /** Sets the policy. LVM does not allow that for the metadata, which takes an extent or two. */

@@ -50,7 +50,7 @@ public record VgCapacity(
     Optional<Vg> there = facts.group(group.name());
     return there.isPresent()
         ? Optional.of(observed(group, there.get(), facts, node, context))
-        : expected(group, node, context);
+        : expected(group, node, context).filter(_ -> !group.isExisting());
   }
 
   private static Optional<VgCapacity> expected(
@@ -138,7 +138,7 @@ public record VgCapacity(
       LvmFacts facts) {
     DevicePath device = context.device(ground, node);
     return facts.members(layer.name()).stream()
-        .filter(pv -> isAt(pv, device, facts.node()))
+        .filter(pv -> !layer.isExisting() && isAt(pv, device, facts.node()))
         .findFirst()
         .flatMap(
             pv ->
@@ -184,8 +184,17 @@ public record VgCapacity(
                 others.stream().map(Lv::name).collect(Collectors.joining(", ")),
                 others.stream()
                     .map(volume -> Extents.holding(volume.size()))
-                    .reduce(Extents.NONE, Extents::plus),
+                    .reduce(layers.isExisting() ? spareFor(others) : Extents.NONE, Extents::plus),
                 List.of()));
+  }
+
+  /** The metadata spare of foreign pools: as large as their largest metadata (lvmthin(7)). */
+  private static Extents spareFor(List<Lv> others) {
+    return others.stream()
+        .filter(volume -> volume.name().matches(".*_[tc]meta"))
+        .map(volume -> Extents.holding(volume.size()))
+        .max(Extents::compareTo)
+        .orElse(Extents.NONE);
   }
 
   /** The names of all volumes that Cairn creates in the volume group. */

@@ -39,7 +39,11 @@ public record VgExtension(List<Below.Ground> grounds) {
                     context.devicesBelow(layers.group(), node).stream()
                         .noneMatch(device -> VgCapacity.isAt(pv, device, facts.node())));
     // a volume group on a DRBD resource is the same on all nodes, and grows with the resource
-    if (group.isEmpty() || layers.isReplicated() || members.isEmpty() || isElsewhere) {
+    if (group.isEmpty()
+        || layers.isExisting()
+        || layers.isReplicated()
+        || members.isEmpty()
+        || isElsewhere) {
       return Optional.empty();
     }
     List<Below.Ground> grounds =

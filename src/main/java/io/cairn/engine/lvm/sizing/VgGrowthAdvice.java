@@ -38,6 +38,9 @@ public record VgGrowthAdvice(VgLayers layers) {
 
   /** The fix for a finding; in whole GiB, at least one. */
   public String advice(Size more) {
+    if (layers.isExisting()) {
+      return "Free space in " + layers.name() + ", or add a device to it with vgextend(8).";
+    }
     return below()
         .map(
             layer ->

@@ -9,6 +9,9 @@ public final class LvmPaths {
   public static final String PROFILES = "/etc/lvm/profile";
   public static final String SCRIPT = "/usr/local/lib/cairn/lvm.sh";
 
+  /** The script that activates Cairn's volumes in existing groups. */
+  public static final String EXISTING_SCRIPT = "/usr/local/lib/cairn/lvm-existing.sh";
+
   private LvmPaths() {}
 
   /** The path of a pool's profile (lvm.conf(5), "profiles"), which the pool's metadata names. */

@@ -78,6 +78,11 @@ public record VgLayers(Layer.VolumeGroup group, Cluster cluster, Optional<NodeNa
         .toList();
   }
 
+  /** Whether the group is the administrator's, so that only the volumes are Cairn's. */
+  public boolean isExisting() {
+    return group.isExisting();
+  }
+
   /** Whether the group is backed by a replicated resource, and follows its primary. */
   public boolean isReplicated() {
     return !(cluster.mobility(group) instanceof Mobility.Fixed);
