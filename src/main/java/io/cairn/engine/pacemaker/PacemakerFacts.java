@@ -37,9 +37,11 @@ record PacemakerFacts(
             NODE,
             Scripts.text("probe.sh"),
             List.of("corosync.service", "pacemaker.service", Qdevice.UNIT, Sbd.UNIT)),
+        // the administrator's own entries may contain passwords
         new Probe(
             CONFIGURATION,
-            "! command -v cibadmin > /dev/null || timeout 20 cibadmin --query --scope configuration 2> /dev/null || true"),
+            "! command -v cibadmin > /dev/null || timeout 20 cibadmin --query --scope configuration 2> /dev/null"
+                + " | sed -E '/<nvpair /{ / id=\"(cairn[-_]|hold-)/!s/ value=\"[^\"]*\"/ value=\"***\"/; }' || true"),
         new Probe(
             STATUS,
             "! command -v crm_mon > /dev/null || timeout 20 crm_mon --one-shot --output-as=xml 2> /dev/null || true"));
