@@ -1,8 +1,9 @@
 # A pair as the guides of LINBIT and ClusterLabs build it, without Cairn, and with the usual mistakes.
 # The first argument names the stage to run on this node.
 #
-#   raid1 hdd -> vg0 -> webdata -> DRBD web -> ext4, floating IP and a service under Pacemaker
+#   raid1 hdd -> vg0 -> webdata -> DRBD web -> ext4, floating IP, a service and PostgreSQL under Pacemaker
 #                    -> pool -> files -> DRBD share -> vgshare -> home -> XFS from fstab, and a container
+# shellcheck disable=SC2016 # systemd-run passes scripts on
 set -eu
 
 resource() { # NAME MINOR PORT DISK
@@ -25,8 +26,8 @@ storage() {
   mdadm --create /dev/md/hdd --run --assume-clean --level=1 --raid-devices=2 /dev/disk/by-id/virtio-hdd1 /dev/disk/by-id/virtio-hdd2
   reject /dev/vg0/files
   vgcreate vg0 /dev/md/hdd
-  lvcreate --size 128M --name webdata vg0
-  lvcreate --size 400M --thinpool pool vg0
+  lvcreate --size 200M --name webdata vg0
+  lvcreate --size 300M --thinpool pool vg0
   lvcreate --virtualsize 1G --thin --name files vg0/pool
   ip address add "10.0.254.$([ "$(uname -n)" = alice ] && echo 1 || echo 2)/30" dev eth1 2> /dev/null || true
   ip link set eth1 up
@@ -34,6 +35,7 @@ storage() {
   resource web 3 7801 /dev/vg0/webdata
   resource share 5 7805 /dev/vg0/files
   sed -i 's/net { /net { after-sb-0pri discard-younger-primary; /' /etc/drbd.d/share.res
+  /usr/share/mdadm/mkconf > /etc/mdadm/mdadm.conf
   drbdadm create-md --force all
   drbdadm up all
   mkdir -p /srv/www /srv/home /var/lib/lxc/wiki
@@ -49,6 +51,9 @@ data() {
   drbdadm new-current-uuid --clear-bitmap share/0
   drbdadm primary all
   mkfs.ext4 -q /dev/drbd3
+  mount /dev/drbd3 /mnt
+  cp -a /root/db /mnt/db
+  umount /mnt
   drbdadm secondary web
   vgcreate vgshare /dev/drbd5
   lvcreate --size 320M --name home vgshare
@@ -82,15 +87,28 @@ quorum {
 }
 END
   apt-get -qq update
-  DEBIAN_FRONTEND=noninteractive apt-get -qq -y -o Dpkg::Options::=--force-confold install --no-install-recommends corosync pacemaker pacemaker-cli-utils
+  DEBIAN_FRONTEND=noninteractive apt-get -qq -y -o Dpkg::Options::=--force-confold install --no-install-recommends corosync pacemaker pacemaker-cli-utils resource-agents
   systemctl start pacemaker
+}
+
+# the database's files go to the replicated file system later
+postgres() {
+  mkdir -p /etc/postgresql-common
+  echo 'create_main_cluster = false' > /etc/postgresql-common/createcluster.conf
+  DEBIAN_FRONTEND=noninteractive apt-get -qq -y -o Dpkg::Options::=--force-confold install --no-install-recommends postgresql
+  systemctl disable --now postgresql.service
+  pg_createcluster --datadir=/srv/www/db -o listen_addresses='*' -o max_wal_size=32MB -o min_wal_size=32MB "$(ls /usr/lib/postgresql)" main -- --no-sync
+  echo 'host all all 10.1.0.0/24 trust' >> "$(ls /etc/postgresql/*/main/pg_hba.conf)"
+  mv /srv/www/db /root/db
 }
 
 resources() {
   until crm_node --quorum 2> /dev/null | grep -qx 1 && crmadmin --dc_lookup > /dev/null 2>&1; do sleep 2; done
   crm_attribute --name stonith-enabled --update false
   crm_attribute --type op_defaults --name timeout --update 180s
-  cibadmin --replace --scope resources --xml-pipe <<'END'
+  crm_attribute --type rsc_defaults --name resource-stickiness --update 100
+  version=$(ls /usr/lib/postgresql)
+  cibadmin --replace --scope resources --xml-pipe <<END
 <resources>
   <clone id="WebData-clone">
     <meta_attributes id="WebData-meta">
@@ -117,6 +135,14 @@ resources() {
       </instance_attributes>
     </primitive>
     <primitive id="Shop" class="systemd" type="shop"/>
+    <primitive id="DB" class="ocf" provider="heartbeat" type="pgsql">
+      <instance_attributes id="DB-set">
+        <nvpair id="DB-pgctl" name="pgctl" value="/usr/lib/postgresql/$version/bin/pg_ctl"/>
+        <nvpair id="DB-pgdata" name="pgdata" value="/srv/www/db"/>
+        <nvpair id="DB-config" name="config" value="/etc/postgresql/$version/main/postgresql.conf"/>
+        <nvpair id="DB-socketdir" name="socketdir" value="/var/run/postgresql"/>
+      </instance_attributes>
+    </primitive>
   </group>
 </resources>
 END
@@ -124,7 +150,7 @@ END
   constraint '<rsc_location id="cli-prefer-WebSite" rsc="WebSite" role="Started" node="alice" score="INFINITY"/>'
   until drbdadm role web | grep -q ^Primary; do sleep 2; done
   crm_resource --resource WebSite --meta --delete-parameter target-role
-  until crm_resource --resource Shop --locate 2> /dev/null | grep -q 'is running on'; do sleep 2; done
+  until crm_resource --resource DB --locate 2> /dev/null | grep -q 'is running on'; do sleep 2; done
 }
 
 constraint() { cibadmin --create --scope constraints --xml-text "$1"; }
@@ -139,13 +165,14 @@ drift() {
 # the fixes that the findings give
 repair_node() {
   sed -i 's/max-buffers 8000; //; s/discard-younger-primary/disconnect/' /etc/drbd.d/*.res
-  sed -i 's|^  net {|  disk { fencing resource-only; }\n  handlers { fence-peer "/usr/lib/drbd/crm-fence-peer.sh"; after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh"; }\n&|' /etc/drbd.d/web.res
+  sed -i 's|^  net {|  disk { fencing resource-only; }\n&|' /etc/drbd.d/web.res
+  sed -i 's|handlers {|& fence-peer "/usr/lib/drbd/crm-fence-peer.sh"; after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh";|' /etc/drbd.d/global_common.conf
   drbdadm adjust all
   sed -i 's/noatime,nofail/noatime,noauto/' /etc/fstab
   sed -i 's/lxc.start.auto = 1/lxc.start.auto = 0/' /var/lib/lxc/wiki/config
   systemctl disable shop.service drbd.service
-  reject /dev/vg0/files
-  echo 'activation { thin_pool_autoextend_threshold = 70 }' >> /etc/lvm/lvmlocal.conf
+  sed -i 's|^devices {|&\n\tscan_lvs = 1\n\tfilter = [ "r#/dev/vg0/files#" ]|' /etc/lvm/lvm.conf
+  echo 'activation { thin_pool_autoextend_threshold = 70 }' > /etc/lvm/lvmlocal.conf
   if grep -q '\[U_\]' /proc/mdstat; then
     mdadm /dev/md/hdd --add /dev/disk/by-id/virtio-hdd2
     while grep -q '\[U_\]' /proc/mdstat; do sleep 1; done
@@ -169,6 +196,27 @@ repair_cib() {
 END
   done
   crm_attribute --name stonith-enabled --update true
+}
+
+# on bob: a client that notes each acknowledged row
+client() {
+  psql -h 10.1.0.30 -U postgres -c 'create table t (n int)'
+  systemd-run --unit=client sh -c 'n=0; while sleep 3; do n=$$((n + 1))
+    PGCONNECT_TIMEOUT=20 timeout 60 psql -q -h 10.1.0.30 -U postgres -c "insert into t values ($$n)" && echo "$$n $$(date +%s)" >> /root/acknowledged
+  done'
+}
+
+lost_rows() {
+  cut -d ' ' -f 1 /root/acknowledged | sort > /root/wanted
+  psql -At -h 10.1.0.30 -U postgres -c 'select n from t' > /root/stored
+  [ -s /root/wanted ]
+  sort /root/stored | comm -23 /root/wanted -
+}
+
+# on alice: ends when a file system or the floating IP goes away
+watcher() {
+  systemd-run --unit=watcher sh -ec 'exec 3> /srv/www/open 4> /srv/home/open
+    while sleep 1; do echo >&3; echo >&4; ip -oneline address show to 10.1.0.30 | grep -q .; done'
 }
 
 "$1"

@@ -62,6 +62,7 @@ class ArchitectureTest {
           entry("view", Set.of("drill", "load", "plan", "engine")),
           entry("provider", Set.of("host")),
           entry("proposal", Set.of("engine", ANY_ENGINE)),
+          entry("handover", Set.of("proposal", "engine", ANY_ENGINE)),
           entry(
               "cli",
               Set.of(
@@ -90,7 +91,8 @@ class ArchitectureTest {
                   ANY_ENGINE,
                   "host",
                   "provider",
-                  "proposal")));
+                  "proposal",
+                  "handover")));
 
   /**
    * An arrow that the table forbids and a reason allows.
@@ -116,6 +118,7 @@ class ArchitectureTest {
     "io.cairn.drill..",
     "io.cairn.load..",
     "io.cairn.proposal..",
+    "io.cairn.handover..",
     "io.cairn.view.."
   };
 

@@ -24,6 +24,7 @@ import io.cairn.cli.command.MaintainCommand;
 import io.cairn.cli.command.MoveCommand;
 import io.cairn.cli.command.PlanCommand;
 import io.cairn.cli.command.RejoinCommand;
+import io.cairn.cli.command.ReleaseCommand;
 import io.cairn.cli.command.RenameCommand;
 import io.cairn.cli.command.ReplaceCommand;
 import io.cairn.cli.command.ResolveCommand;
@@ -102,6 +103,7 @@ public final class Cairn implements Callable<Integer>, RootCommand {
           ResolveCommand.class,
           VerifyCommand.class,
           DestroyCommand.class,
+          ReleaseCommand.class,
           RunbookCommand.class,
           DiagramCommand.class,
           ExplainCommand.class,

@@ -29,6 +29,10 @@ public enum Code implements MessageCode {
   ADOPT_HEARTBEAT_TIMING("ADOPT-19", "Inconsistent Heartbeat timing"),
   ADOPT_HEARTBEAT_CRC("ADOPT-20", "Heartbeat messages are not authenticated"),
   ADOPT_PACEMAKER_DOWN("ADOPT-21", "Pacemaker does not run"),
+  ADOPT_REFUSED("ADOPT-23", "Cluster cannot be handed over"),
+  ADOPT_CHANGES_LAYERS("ADOPT-24", "Cluster file asks for more than the hand-over"),
+  ADOPT_PENDING("ADOPT-25", "Hand-over is not finished"),
+  ADOPT_ENDS_FAILOVER("ADOPT-26", "Hand-over ends automatic failover"),
 
   BACKUP_FAILED("BACKUP-01", "Last backup failed"),
   BACKUP_OVERDUE("BACKUP-02", "Backup overdue"),

@@ -31,10 +31,21 @@ public final class Context {
   private final Observed observed;
   private final Engines engines;
   private final Set<LayerName> allowedDestruction;
+  private final boolean isAdopting;
   private final Memoized derived = new Memoized();
 
   public Context(
       Cluster cluster, Observed observed, Engines engines, Set<LayerName> allowedDestruction) {
+    this(cluster, observed, engines, allowedDestruction, false);
+  }
+
+  private Context(
+      Cluster cluster,
+      Observed observed,
+      Engines engines,
+      Set<LayerName> allowedDestruction,
+      boolean isAdopting) {
+    this.isAdopting = isAdopting;
     this.cluster = cluster;
     this.observed = observed;
     this.engines = engines;
@@ -42,6 +53,18 @@ public final class Context {
         allowedDestruction.stream()
             .map(name -> cluster.lowestOf(cluster.layer(name)).name())
             .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** The context for planning a {@link HandOver}. */
+  public Context adopting() {
+    return new Context(cluster, observed, engines, Set.of(), true);
+  }
+
+  /**
+   * Whether existing objects that match their layers are accepted, though they lack Cairn's marks.
+   */
+  public boolean isAdopting() {
+    return isAdopting;
   }
 
   /** The declared cluster. */

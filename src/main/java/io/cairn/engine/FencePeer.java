@@ -28,6 +28,20 @@ public final class FencePeer {
       "! systemctl --quiet is-active pacemaker.service || crm_attribute --name stonith-watchdog-timeout --delete > /dev/null";
 
   /**
+   * Shell that waits until the DC has no transition in progress. {@code crm_resource --wait} would
+   * also wait for actions that are due but cannot run, as the start of a failing fence device.
+   */
+  public static final String AWAIT_IDLE =
+      """
+      idle=0 waited=0
+      while [ $idle -lt 2 ]; do
+        dc=$(crmadmin --dc_lookup --quiet 2> /dev/null) || dc=
+        if [ -n "$dc" ] && crmadmin --status "$dc" 2>&1 | grep -q S_IDLE; then idle=$((idle + 1)); else idle=0; fi
+        [ $waited -lt 300 ] || { echo 'Pacemaker does not become idle' >&2; exit 1; }
+        waited=$((waited + 1)); sleep 1
+      done""";
+
+  /**
    * Shell that stops Pacemaker on a node and leaves its resources running. It first enables
    * maintenance mode for the whole cluster (like Cairn's pacemaker.sh, which disables it when
    * Pacemaker is in charge again).
@@ -37,12 +51,12 @@ public final class FencePeer {
       if systemctl --quiet is-active pacemaker.service; then
         crm_attribute --name maintenance-mode --query 2> /dev/null | grep -q value=true ||
           crm_attribute --type crm_config --set-name cairn-options --attr-id cairn-held --name maintenance-mode --update true
-        crm_resource --wait --timeout=120 > /dev/null
+      %s
       fi
       %s
       systemctl disable --quiet --now pacemaker.service corosync.service
       rm -f -- %s"""
-          .formatted(DISTRUST_WATCHDOGS, DECIDES);
+          .formatted(AWAIT_IDLE.indent(2).stripTrailing(), DISTRUST_WATCHDOGS, DECIDES);
 
   private FencePeer() {}
 

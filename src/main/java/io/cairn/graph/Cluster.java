@@ -35,6 +35,7 @@ public final class Cluster {
   private final Optional<Backup> backup;
   private final Optional<Firewall> firewall;
   private final Optional<Provider> provider;
+  private final boolean adopts;
   private final Stacking stacking;
   private final Memoized derived = new Memoized();
 
@@ -58,7 +59,8 @@ public final class Cluster {
         lab,
         Optional.empty(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   /** A cluster with backup, firewall and provider settings. */
@@ -72,7 +74,8 @@ public final class Cluster {
       LabHints lab,
       Optional<Backup> backup,
       Optional<Firewall> firewall,
-      Optional<Provider> provider) {
+      Optional<Provider> provider,
+      boolean adopts) {
     this.name = name;
     this.nodes = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(nodes));
     this.networks = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(networks));
@@ -83,6 +86,7 @@ public final class Cluster {
     this.backup = backup;
     this.firewall = firewall;
     this.provider = provider;
+    this.adopts = adopts;
     for (Layer layer : layers.values()) {
       requireResolved(layer, layers, nodes);
     }
@@ -94,13 +98,18 @@ public final class Cluster {
     SequencedMap<NodeName, Node> changed = new LinkedHashMap<>();
     nodes.forEach((name, node) -> changed.put(name, change.apply(node)));
     return new Cluster(
-        name, changed, networks, layers, failover, policy, lab, backup, firewall, provider);
+        name, changed, networks, layers, failover, policy, lab, backup, firewall, provider, adopts);
   }
 
   /** A copy with other layers. */
   public Cluster withLayers(SequencedMap<LayerName, Layer> changed) {
     return new Cluster(
-        name, nodes, networks, changed, failover, policy, lab, backup, firewall, provider);
+        name, nodes, networks, changed, failover, policy, lab, backup, firewall, provider, adopts);
+  }
+
+  /** Whether the file allows the hand-over of a cluster that Cairn did not build. */
+  public boolean adopts() {
+    return adopts;
   }
 
   public ClusterName name() {

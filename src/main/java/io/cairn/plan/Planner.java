@@ -4,11 +4,14 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Finding.Severity;
 import io.cairn.engine.Context;
 import io.cairn.engine.Engine;
+import io.cairn.engine.HandOver;
 import io.cairn.engine.UnansweredProbes;
 import io.cairn.engine.step.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The planner, which collects the findings and steps of every engine. */
 public final class Planner {
@@ -42,16 +45,25 @@ public final class Planner {
   }
 
   /** The chosen part of the plan from observed to declared. */
-  public static Result plan(Context context, Selection selection) {
+  public static Result plan(Context seen, Selection selection) {
+    Optional<HandOver> handOver =
+        seen.engines().implementing(HandOver.class).filter(it -> it.isPending(seen)).findFirst();
+    Context context = handOver.isPresent() ? seen.adopting() : seen;
     List<Finding> findings = findings(context);
     if (findings.stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {
       return new Result(selection, PartialPlan.NONE, findings);
     }
-    List<Step> steps = new ArrayList<>();
-    for (Engine engine : context.engines().all()) {
-      steps.addAll(engine.plan(context));
+    List<Step> steps =
+        context.engines().all().stream().flatMap(engine -> engine.plan(context).stream()).toList();
+    List<Finding> objections = handOver.map(it -> it.objections(steps, context)).orElse(List.of());
+    if (!objections.isEmpty()) {
+      return new Result(
+          selection,
+          PartialPlan.NONE,
+          Stream.concat(objections.stream(), findings.stream()).toList());
     }
-    return new Result(selection, selection.of(Plan.of(steps), context.cluster()), findings);
+    Plan plan = Plan.of(handOver.map(it -> it.around(steps, context)).orElse(steps));
+    return new Result(selection, selection.of(plan, context.cluster()), findings);
   }
 
   /** The findings of all engines, errors first. */

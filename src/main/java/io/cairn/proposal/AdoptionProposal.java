@@ -52,7 +52,8 @@ public final class AdoptionProposal {
     return draft.file(
         "cairn adopt",
         name.orElseGet(() -> FileDraft.clusterName(nodes)),
-        failover(fencing, nodes));
+        failover(fencing, nodes)
+            + "\n# `cairn apply` takes over the running cluster, and `cairn release` gives it back.\nadopt: true\n");
   }
 
   private List<DrbdConf.Resource> describable(List<String> nodes) {

@@ -69,7 +69,6 @@ final class FileDraft {
     return new ProposedFile(
         """
         # Written by `%s`. `cairn lab up` builds a new cluster like this in lab VMs.
-        # On the servers, `cairn plan` refuses DRBD resources and volume groups that Cairn did not create.
         cluster: %s
 
         nodes:

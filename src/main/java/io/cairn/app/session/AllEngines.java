@@ -16,6 +16,7 @@ import io.cairn.engine.node.NodeEngine;
 import io.cairn.engine.pacemaker.PacemakerEngine;
 import io.cairn.engine.raid.RaidEngine;
 import io.cairn.engine.service.ServiceEngine;
+import io.cairn.handover.HandOverEngine;
 import java.util.List;
 
 /** The list of all engines. */
@@ -39,6 +40,7 @@ public final class AllEngines {
                 new GlusterEngine(),
                 new ServiceEngine(),
                 new PacemakerEngine(),
-                new BackupEngine())));
+                new BackupEngine(),
+                new HandOverEngine())));
   }
 }

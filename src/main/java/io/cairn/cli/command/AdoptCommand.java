@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Checks and describes a hand-built cluster.",
       "Surveys DRBD, LVM, RAID, mounts and Pacemaker or Heartbeat on running servers, prints the risks that it finds with their"
-          + " fixes, and writes a cluster file that describes the cluster. Nothing is changed on the servers."
+          + " fixes, and writes a cluster file that describes the cluster. Nothing is changed on the servers until 'cairn apply' hands the cluster over."
     },
     footer = {
       "  cairn adopt --check root@db1 root@db2     only the health check",

@@ -201,6 +201,12 @@ public final class Grammar {
               FailoverGrammar.NODE_TIMEOUT,
               FailoverGrammar.FAILBACK,
               Key.optional(
+                  "adopt",
+                  new Shape.Flag(),
+                  "false",
+                  "Whether `apply` takes over the running, hand-built cluster that the file describes. `cairn release` needs it too.",
+                  "true"),
+              Key.optional(
                   "backup",
                   new Shape.Fields(BackupGrammar.BACKUP),
                   "none",

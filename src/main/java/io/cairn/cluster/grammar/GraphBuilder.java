@@ -71,7 +71,8 @@ public final class GraphBuilder {
                 .file()
                 .fields("provider")
                 .flatMap(provider -> provider.fields("openstack"))
-                .map(GraphBuilder::openStack));
+                .map(GraphBuilder::openStack),
+            draft.file().word("adopt").filter(word -> isTrue(word.text())).isPresent());
     return StackedResourceExpansion.expanded(plain, movingAddresses());
   }
 

@@ -107,7 +107,7 @@ public final class DrbdEngine implements Activatable, BlockProvider, BlockConsum
           && context.facts(node).isPresent()) {
         DrbdFacts facts = new DrbdFacts(context.facts(node).orElseThrow());
         NodeSetup setup = new NodeSetup(node, facts, context.cluster());
-        setup.step().ifPresent(steps::add);
+        steps.addAll(setup.steps(context));
         setup.handBack(before).ifPresent(steps::add);
         before.add(node);
       }

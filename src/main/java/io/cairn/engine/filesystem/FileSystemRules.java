@@ -39,9 +39,11 @@ final class FileSystemRules {
     if (found.isEmpty() && context.cluster().below(layer, node) instanceof Below.OnDisk) {
       findings.add(missing(layer, node, device));
     }
-    List<Finding> otherwise = new RedeclaredFileSystem(layer, node, context, facts).findings();
+    boolean isAdopted = AdoptedFileSystem.of(layer, node, context).isPresent();
+    List<Finding> otherwise =
+        isAdopted ? List.of() : new RedeclaredFileSystem(layer, node, context, facts).findings();
     findings.addAll(otherwise);
-    if (otherwise.isEmpty()) {
+    if (otherwise.isEmpty() && !isAdopted) {
       found
           .flatMap(it -> used(layer, node, it, facts))
           .or(

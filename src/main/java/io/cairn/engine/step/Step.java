@@ -54,6 +54,29 @@ public record Step(
     };
   }
 
+  /** The same step with further conditions. */
+  public Step also(Set<Condition> moreNeeds, Set<Condition> moreProvides) {
+    return new Step(
+        id,
+        subject,
+        node,
+        mark,
+        effect,
+        intent,
+        why,
+        guards,
+        action,
+        checks,
+        union(needs, moreNeeds),
+        union(provides, moreProvides));
+  }
+
+  private static Set<Condition> union(Set<Condition> one, Set<Condition> other) {
+    Set<Condition> both = new TreeSet<>(one);
+    both.addAll(other);
+    return both;
+  }
+
   /** Starts a step about a layer; {@code verb} makes its id unique for that layer and node. */
   public static Builder layer(LayerName layer, String verb, NodeName node) {
     return new Builder(new Subject.OfLayer(layer), verb, node);

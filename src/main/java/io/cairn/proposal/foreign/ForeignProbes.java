@@ -103,6 +103,16 @@ public final class ForeignProbes implements Engine {
     return probes;
   }
 
+  /** The probes that a hand-over needs beside those of the engines. */
+  public static List<Probe> configuration() {
+    return List.of(
+        new Probe(DRBD, DUMP),
+        new Probe(CIB, resource("cib-probe.sh")),
+        new Probe(HEARTBEAT, resource("heartbeat-probe.sh")),
+        new Probe(FSTAB, BLOCK_MOUNTS),
+        new Probe(COROSYNC, COROSYNC_CONF));
+  }
+
   private static String resource(String name) {
     return Script.resource(ForeignProbes.class, name).text().stripTrailing();
   }

@@ -1,11 +1,31 @@
 package io.cairn.proposal.foreign;
 
+import io.cairn.graph.Layer;
+import io.cairn.graph.net.IpAddress;
 import java.util.Optional;
 
 /** A resource that Heartbeat, Pacemaker or an administrator starts on the active node. */
 public sealed interface ManagedResource {
   /** Its definition, as in {@code haresources: IPaddr::10.1.0.30}. */
   String source();
+
+  /** Whether that layer stands for this resource. */
+  default boolean isDescribedBy(Layer layer) {
+    return switch (this) {
+      case Drbd it -> layer instanceof Layer.Drbd && layer.name().text().equals(it.name());
+      case VolumeGroup it ->
+          layer instanceof Layer.VolumeGroup && layer.name().text().equals(it.name());
+      case Mount it ->
+          layer instanceof Layer.FileSystem declared
+              && declared.mount().equals(it.directory().replaceFirst("/+$", ""));
+      case FloatingIp it ->
+          layer instanceof Layer.Address declared
+              && IpAddress.parse(it.address()).equals(Optional.of(declared.address().address()));
+      case Service it ->
+          layer instanceof Layer.Service declared && declared.unit().equals(it.name() + ".service");
+      case Other _ -> false;
+    };
+  }
 
   /** The primary role of a DRBD resource; an empty name stands for the only resource. */
   record Drbd(String name, String source) implements ManagedResource {}

@@ -38,7 +38,7 @@ public final class DrbdRules {
             .map(DrbdFacts::new)
             .ifPresent(
                 facts -> {
-                  findings.addAll(node(node, facts));
+                  findings.addAll(node(node, facts, context));
                   if (facts.isDecidedByPacemaker()
                       && context.cluster().failover() == Failover.MANUAL) {
                     findings.add(twoWhoDecide(node));
@@ -95,7 +95,7 @@ public final class DrbdRules {
     }
     UndeclaredStackedResource.finding(view, context).ifPresent(findings::add);
     disagreement(view).ifPresent(findings::add);
-    findings.addAll(foreign(view));
+    findings.addAll(foreign(view, context));
     versions(view).ifPresent(findings::add);
     StackedResourceRules.growth(view, context).ifPresent(findings::add);
     findings.addAll(new BackingDiskRules(view, context).findings());
@@ -105,14 +105,22 @@ public final class DrbdRules {
     return findings;
   }
 
-  private static List<Finding> node(NodeName node, DrbdFacts facts) {
+  private static List<Finding> node(NodeName node, DrbdFacts facts, Context context) {
     return Stream.of(
             module(node, facts),
             nextModule(node, facts),
-            global(node, facts),
+            global(node, facts).filter(_ -> !adoptsAll(node, facts, context)),
             includes(node, facts))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /** Whether a hand-over leaves no resource that could depend on the common settings. */
+  private static boolean adoptsAll(NodeName node, DrbdFacts facts, Context context) {
+    List<String> declared =
+        DeclaredResources.on(context.cluster(), node).stream().map(it -> it.name().text()).toList();
+    return context.isAdopting()
+        && facts.files().stream().allMatch(file -> declared.containsAll(file.resources()));
   }
 
   private static Optional<Finding> module(NodeName node, DrbdFacts facts) {
@@ -229,14 +237,16 @@ public final class DrbdRules {
                     "Copy the resource file from the node with the valid data to its peer, then run 'cairn apply'."));
   }
 
-  private static List<Finding> foreign(ResourceView view) {
+  private static List<Finding> foreign(ResourceView view, Context context) {
     List<Finding> findings = new ArrayList<>();
     for (ResourceView.OnNode on : view.everywhere()) {
       for (ResourceFile file : on.facts().files()) {
         boolean isItsFile = file.path().equals(DrbdPaths.resource(view.name()));
         boolean isNamed = file.resources().contains(view.name().text());
         boolean clashes = !isItsFile && file.minors().contains(view.slot().minor());
-        if ((isItsFile && !file.isOurs()) || (!isItsFile && isNamed) || clashes) {
+        boolean isAdopted =
+            context.isAdopting() && file.resources().equals(List.of(view.name().text()));
+        if ((isItsFile && !file.isOurs() && !isAdopted) || (!isItsFile && isNamed) || clashes) {
           findings.add(foreign(view, on.node(), file));
         }
       }
@@ -254,7 +264,7 @@ public final class DrbdRules {
             "Cairn never changes a resource that it did not create. The resource file lacks the first line '"
                 + ManagedFile.HEADER.lines().findFirst().orElse("")
                 + "'.",
-            "Choose another name in the cluster file. To check and describe a hand-built cluster: cairn adopt");
+            "Choose another name in the cluster file. To take over a hand-built cluster, give each resource its own file /etc/drbd.d/NAME.res, then: cairn adopt");
   }
 
   private static Optional<Finding> versions(ResourceView view) {

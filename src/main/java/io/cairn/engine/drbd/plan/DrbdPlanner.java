@@ -23,6 +23,7 @@ public final class DrbdPlanner {
   private final Optional<ReplicaRebuild> rebuild;
   private final BackingDiskRename newName;
   private final StackedAddress address;
+  private final ResourceAdoption adoption;
   private final List<Step> steps = new ArrayList<>();
 
   public DrbdPlanner(ResourceView view, Context context) {
@@ -32,6 +33,7 @@ public final class DrbdPlanner {
     this.firstSync = InitialSync.of(view);
     this.rebuild = ReplicaRebuild.of(view);
     this.newName = new BackingDiskRename(view, context);
+    this.adoption = new ResourceAdoption(view, context);
     this.address = new StackedAddress(view, context);
   }
 
@@ -68,6 +70,14 @@ public final class DrbdPlanner {
   private void bringUp(ResourceView.OnNode on) {
     if (on.minor().isEmpty()) {
       steps.add(up(on));
+    } else if (adoption.isFor(on)) {
+      steps.add(
+          adoption.step(
+              on,
+              upStep(
+                  on,
+                  "Switch the running resource to Cairn's settings and unit",
+                  "the resource was set up by hand")));
     } else if (!view.isBroughtUp(on)) {
       steps.add(
           upStep(
@@ -164,7 +174,7 @@ public final class DrbdPlanner {
     }
     return step.says(intent, why)
         .needs(Condition.node("packages", node), Condition.node("network", node))
-        .needs(Condition.node("hosts", node), NodeSetup.done(node))
+        .needs(Condition.node("hosts", node), NodeSetup.done(node), NodeSetup.commonReplaced(node))
         .needs(context.belowReady(view.declared(), node))
         .needs(view.ground(node))
         .needs(

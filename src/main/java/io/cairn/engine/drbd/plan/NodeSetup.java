@@ -1,5 +1,6 @@
 package io.cairn.engine.drbd.plan;
 
+import io.cairn.engine.Context;
 import io.cairn.engine.FencePeer;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.command.DrbdConfig;
@@ -21,6 +22,7 @@ import io.cairn.graph.NodeName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The setup of a node before any resource: module, common settings, and the script of the units.
@@ -39,7 +41,34 @@ public record NodeSetup(NodeName node, DrbdFacts facts, Cluster cluster) {
         .anyMatch(resource -> new ResyncSnapshots(resource, cluster).isOn(node));
   }
 
-  public Optional<Step> step() {
+  static Condition commonReplaced(NodeName node) {
+    return new Condition("common settings of DRBD replaced on " + node);
+  }
+
+  /**
+   * In a hand-over the common settings come after the resource files: they may hold the only
+   * fence-peer handler until then.
+   */
+  public List<Step> steps(Context context) {
+    boolean isLater = context.isAdopting() && !isGlobalOurs();
+    Optional<Step> common = isLater ? Optional.of(replaceCommon()) : Optional.empty();
+    return Stream.concat(step(!isLater && !isGlobalOurs()).stream(), common.stream()).toList();
+  }
+
+  private Step replaceCommon() {
+    return Step.node("drbd", "common", node)
+        .says("Replace DRBD's common settings", "each resource file has its own now")
+        .mark(PlanSymbol.CHANGE)
+        .runs(Command.put(DrbdConfig.global()))
+        .needs(
+            DeclaredResources.on(cluster, node).stream()
+                .map(resource -> ResourceSetup.configured(resource.name(), node))
+                .toList())
+        .provides(commonReplaced(node))
+        .build();
+  }
+
+  private Optional<Step> step(boolean writesCommon) {
     List<Command> commands = new ArrayList<>();
     List<String> why = new ArrayList<>();
     if (facts.proc().isMissing()) {
@@ -51,7 +80,7 @@ public record NodeSetup(NodeName node, DrbdFacts facts, Cluster cluster) {
     if (takesSnapshots(node, cluster)) {
       put(ResyncScript.file(), commands, why);
     }
-    if (!isGlobalOurs()) {
+    if (writesCommon) {
       why.add(DrbdPaths.GLOBAL + " is not as declared");
       commands.add(Command.put(DrbdConfig.global()));
     }

@@ -40,7 +40,7 @@ public record LvRules(
     Lv volume = there.get();
     List<Finding> findings = new ArrayList<>();
     List<Finding> cache = cache(volume);
-    if (!volume.tags().contains(tag())) {
+    if (!volume.tags().contains(tag()) && !context.isAdopting()) {
       findings.add(notOurs(volume));
     } else if (!types().contains(volume.type())) {
       findings.add(otherType(volume));

@@ -105,7 +105,7 @@ public record VgRules(VgLayers layers, NodeName node, Context context, LvmFacts 
   }
 
   private Optional<Finding> foreign(Vg group) {
-    if (group.tags().contains(tag())) {
+    if (group.tags().contains(tag()) || context.isAdopting()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -166,7 +166,9 @@ public record VgRules(VgLayers layers, NodeName node, Context context, LvmFacts 
   }
 
   private Optional<Finding> autoactivation(Vg group) {
-    if (!layers.isReplicated() || group.activation() == Vg.Activation.WHEN_TOLD) {
+    if (!layers.isReplicated()
+        || group.activation() == Vg.Activation.WHEN_TOLD
+        || context.isAdopting()) {
       return Optional.empty();
     }
     return Optional.of(

@@ -1,0 +1,20 @@
+package io.cairn.engine;
+
+import io.cairn.diagnostic.Finding;
+import io.cairn.engine.step.Step;
+import java.util.List;
+
+/**
+ * An engine that takes over a running cluster which Cairn did not build. The other engines plan as
+ * usual, but accept the existing objects ({@link Context#isAdopting}).
+ */
+public interface HandOver extends Engine {
+  /** Whether the file asks for a hand-over, and that has not ended. */
+  boolean isPending(Context context);
+
+  /** The errors about steps of the other engines that must not be part of a hand-over. */
+  List<Finding> objections(List<Step> steps, Context context);
+
+  /** The other engines' steps, ordered among those of the hand-over. */
+  List<Step> around(List<Step> steps, Context context);
+}

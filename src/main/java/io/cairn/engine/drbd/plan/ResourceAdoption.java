@@ -1,0 +1,57 @@
+package io.cairn.engine.drbd.plan;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.drbd.command.DrbdCommands;
+import io.cairn.engine.step.Command;
+import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.PlanSymbol;
+import io.cairn.engine.step.Step;
+
+/**
+ * The switch of a running, hand-built resource to Cairn's file and unit. If the file names the
+ * backing disk by another path, {@code drbdadm adjust} detaches and attaches it (drbd-utils,
+ * drbdadm_adjust.c). So the nodes take turns, the primary last.
+ */
+record ResourceAdoption(ResourceView view, Context context) {
+  boolean isFor(ResourceView.OnNode on) {
+    return context.isAdopting() && on.minor().isPresent() && !view.isBroughtUp(on);
+  }
+
+  /** Completes the step that provides {@link DrbdPlanner#up}. */
+  Step step(ResourceView.OnNode on, Step.Builder step) {
+    String adjust = DrbdCommands.adjust(view.name()).toShell();
+    // DRBD refuses a new csums-alg during the resync that follows the attach (drbd_nl.c,
+    // ERR_CSUMS_RESYNC_RUNNING)
+    Command script =
+        Command.script(
+            """
+            in_sync() {
+            %1$s
+            }
+            is_connected() { ! grep -q '^ *%2$d: .* ro:[A-Za-z]*/Unknown' /proc/drbd; }
+            ! is_connected || in_sync
+            %3$s || { in_sync; %3$s; }
+            ! is_connected || in_sync"""
+                .formatted(view.waits().sync().toShell(), view.slot().minor(), adjust));
+    view.seen().stream()
+        .filter(peer -> rank(peer) < rank(on))
+        .forEach(peer -> step.needs(DrbdPlanner.up(view.name(), peer.node())));
+    view.nodes()
+        .forEach(
+            node ->
+                step.needs(ResourceSetup.configured(view.name(), node))
+                    .provides(Condition.ready(view.name(), node)));
+    return step.mark(PlanSymbol.CHANGE)
+        .guard(view.guards().isTheOneMeant())
+        .runs(script, DrbdCommands.adoptUp(view.name()))
+        .check(view.guards().isUp())
+        .build();
+  }
+
+  private int rank(ResourceView.OnNode on) {
+    if (!isFor(on)) {
+      return -1;
+    }
+    return on.isPrimary() ? view.nodes().size() : view.nodes().indexOf(on.node());
+  }
+}

@@ -1,0 +1,65 @@
+package io.cairn.engine.filesystem;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.step.Command;
+import io.cairn.graph.DevicePath;
+import io.cairn.graph.FileSystemFormat;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import java.util.Optional;
+
+/**
+ * A file system that Cairn did not create, and that is mounted as declared. The hand-over gives it
+ * the layer's label, by which Cairn recognizes it from then on.
+ *
+ * @param formerLabel an empty string if it has none
+ */
+public record AdoptedFileSystem(Layer.FileSystem layer, DevicePath device, String formerLabel) {
+  /** Empty unless a hand-over has to label the layer's file system on that node. */
+  public static Optional<AdoptedFileSystem> of(
+      Layer.FileSystem layer, NodeName node, Context context) {
+    return context
+        .facts(node)
+        .filter(_ -> context.isAdopting() && layer.format() != FileSystemFormat.GFS2)
+        .map(FileSystemFacts::of)
+        .flatMap(facts -> of(layer, context.deviceBelow(layer, node), facts));
+  }
+
+  private static Optional<AdoptedFileSystem> of(
+      Layer.FileSystem layer, DevicePath device, FileSystemFacts facts) {
+    boolean isMounted =
+        facts
+            .node()
+            .mounts()
+            .at(layer.mount())
+            .flatMap(facts::source)
+            .filter(source -> facts.node().blocks().at(device).equals(Optional.of(source)))
+            .isPresent();
+    return facts
+        .content(device)
+        .filter(_ -> isMounted)
+        .flatMap(
+            content ->
+                content instanceof DeviceSignature.Holds holds
+                        && holds.type().equals(layer.format().word())
+                        && !FileSystemRules.isOurs(holds, layer)
+                    ? Optional.of(new AdoptedFileSystem(layer, device, holds.label().orElse("")))
+                    : Optional.empty());
+  }
+
+  public String label() {
+    return Label.of(layer);
+  }
+
+  /** Sets a label while the file system is mounted (e2label(8), xfs_io(8), btrfs-filesystem(8)). */
+  public Command relabel(String label) {
+    return switch (layer.format()) {
+      case BTRFS -> Command.exec("btrfs", "filesystem", "label", "--", layer.mount(), label);
+      case EXT4 -> Command.exec("e2label", device.text(), label);
+      case XFS ->
+          Command.exec(
+              "xfs_io", "-c", label.isEmpty() ? "label -c" : "label -s " + label, layer.mount());
+      case GFS2 -> throw new IllegalStateException("This is a bug in Cairn: GFS2 is not adopted");
+    };
+  }
+}

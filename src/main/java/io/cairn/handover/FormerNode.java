@@ -1,0 +1,105 @@
+package io.cairn.handover;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.drbd.state.DeclaredResources;
+import io.cairn.engine.drbd.state.DrbdFacts;
+import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.fact.Probe;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import io.cairn.proposal.foreign.CibPrimitive;
+import io.cairn.proposal.foreign.ForeignCib;
+import io.cairn.proposal.foreign.ForeignProbes;
+import io.cairn.proposal.foreign.ForeignServer;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A node during a hand-over: the state of that, and the rest of the former configuration. */
+record FormerNode(NodeName name, ForeignServer server) {
+  /** The directory with the former configuration. */
+  static final String KEPT = "/var/lib/cairn/adopted";
+
+  static final String DONE = KEPT + "/done";
+  static final String CIB = KEPT + "/cib.xml";
+  static final String LAYERS = KEPT + "/layers";
+
+  private static final Probe STATE =
+      new Probe(
+          "adopt:state",
+          "for file in %s %s %s; do [ ! -e $file ] || echo $file; done; sed 's/^/layer /' %s 2> /dev/null || true"
+              .formatted(KEPT, DONE, CIB, LAYERS));
+
+  /** The former configuration is read only until the hand-over has ended. */
+  static List<Probe> probes() {
+    return Stream.concat(
+            Stream.of(STATE),
+            ForeignProbes.configuration().stream()
+                .map(
+                    probe ->
+                        new Probe(
+                            probe.name(), "[ ! -e " + DONE + " ] || exit 3\n" + probe.script())))
+        .toList();
+  }
+
+  /** The reachable nodes that have a DRBD resource. */
+  static List<FormerNode> all(Context context) {
+    Cluster cluster = context.cluster();
+    return cluster.nodes().values().stream()
+        .filter(node -> !DeclaredResources.on(cluster, node.name()).isEmpty())
+        .flatMap(
+            node ->
+                context.facts(node.name()).stream()
+                    .map(
+                        facts -> new FormerNode(node.name(), new ForeignServer(node.ssh(), facts))))
+        .toList();
+  }
+
+  /** Whether all nodes have kept their configuration; nothing is changed before that. */
+  static boolean hasBegun(Context context) {
+    return all(context).stream().allMatch(node -> node.has(KEPT));
+  }
+
+  NodeFacts facts() {
+    return server.facts();
+  }
+
+  /** Whether the node has {@link #KEPT}, {@link #DONE} or {@link #CIB}. */
+  boolean has(String path) {
+    return state().anyMatch(path::equals);
+  }
+
+  /** The layers that the file had at the hand-over. */
+  List<String> adoptedLayers() {
+    return state()
+        .filter(line -> line.startsWith("layer "))
+        .map(line -> line.substring("layer ".length()))
+        .toList();
+  }
+
+  private Stream<String> state() {
+    return facts().reply(STATE.name()).stream().flatMap(reply -> reply.out().lines());
+  }
+
+  boolean hasForeignFile(Layer.Drbd resource) {
+    return new DrbdFacts(facts())
+        .files().stream()
+            .anyMatch(file -> !file.isOurs() && file.resources().contains(resource.name().text()));
+  }
+
+  /** The former CIB, live or stored; empty once it is removed, or Cairn's. */
+  Optional<ForeignCib> cib() {
+    return server
+        .cib()
+        .filter(cib -> cib.primitives().stream().anyMatch(it -> !it.id().matches("cairn[-_].*")));
+  }
+
+  boolean runsFormerPacemaker() {
+    return cib().isPresent() && server.runsPacemaker();
+  }
+
+  List<CibPrimitive> primitives() {
+    return cib().map(ForeignCib::primitives).orElse(List.of());
+  }
+}

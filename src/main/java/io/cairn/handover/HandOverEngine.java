@@ -1,0 +1,86 @@
+package io.cairn.handover;
+
+import io.cairn.diagnostic.Code;
+import io.cairn.diagnostic.Finding;
+import io.cairn.diagnostic.Location;
+import io.cairn.engine.Context;
+import io.cairn.engine.HandOver;
+import io.cairn.engine.Health;
+import io.cairn.engine.NodeState;
+import io.cairn.engine.drbd.state.DeclaredResources;
+import io.cairn.engine.fact.Probe;
+import io.cairn.engine.step.Step;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import java.util.List;
+
+/** The engine for {@code adopt: true}; owns no layer. */
+public final class HandOverEngine implements HandOver {
+  @Override
+  public String name() {
+    return "adopt";
+  }
+
+  @Override
+  public List<Probe> probes(Cluster cluster, NodeName node) {
+    return cluster.adopts() && !DeclaredResources.on(cluster, node).isEmpty()
+        ? FormerNode.probes()
+        : List.of();
+  }
+
+  /** Blank servers have nothing to hand over, and are built as usual. */
+  @Override
+  public boolean isPending(Context context) {
+    if (!context.cluster().adopts()) {
+      return false;
+    }
+    List<FormerNode> nodes = FormerNode.all(context);
+    List<Layer.Drbd> resources = DeclaredResources.all(context.cluster());
+    return nodes.stream().noneMatch(node -> node.has(FormerNode.DONE))
+        && nodes.stream()
+            .anyMatch(
+                node ->
+                    node.has(FormerNode.KEPT) || resources.stream().anyMatch(node::hasForeignFile));
+  }
+
+  /** None: the steps of a hand-over depend on those of the other engines; see {@link #around}. */
+  @Override
+  public List<Step> plan(Context context) {
+    return List.of();
+  }
+
+  @Override
+  public List<Finding> check(Context context) {
+    return context.isAdopting() ? new HandOverRules(context).findings() : List.of();
+  }
+
+  @Override
+  public List<Finding> objections(List<Step> steps, Context context) {
+    return new HandOverRules(context).objections(steps);
+  }
+
+  @Override
+  public List<Step> around(List<Step> steps, Context context) {
+    return new HandOverPlanner(context).around(steps);
+  }
+
+  @Override
+  public List<NodeState> nodeStates(Context context) {
+    return isPending(context)
+        ? FormerNode.all(context).stream().map(HandOverEngine::pending).toList()
+        : List.of();
+  }
+
+  private static NodeState pending(FormerNode node) {
+    Finding finding =
+        Finding.warning(Code.ADOPT_PENDING)
+            .at(Location.of(node.name()))
+            .saw(node.has(FormerNode.KEPT) ? "an interrupted hand-over" : "a hand-built node", "")
+            .because(
+                "Cairn does not manage the cluster yet. An interrupted hand-over leaves the cluster without automatic failover.",
+                "cairn apply");
+    return new NodeState(
+        node.name(), "hand-over", Health.DEGRADED, "not finished", List.of(finding));
+  }
+}

@@ -1,0 +1,145 @@
+package io.cairn.handover;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.drbd.state.DeclaredResources;
+import io.cairn.engine.step.Command;
+import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.PlanSymbol;
+import io.cairn.engine.step.Step;
+import io.cairn.engine.step.Subject;
+import io.cairn.engine.systemd.Units;
+import io.cairn.graph.Failover;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import io.cairn.shell.Shell;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The order of a hand-over. The former Pacemaker runs in maintenance mode until DRBD has Cairn's
+ * fence-peer handler and the layers have their units; then it makes way for Cairn's.
+ */
+record HandOverPlanner(Context context) {
+  private static final Condition CONVERTED = new Condition("layers converted");
+  private static final Condition STARTED = new Condition("units started");
+  private static final Condition STOPPED = new Condition("former Pacemaker stopped");
+  private static final Condition RETIRED = new Condition("former Pacemaker retired");
+  private static final Condition APPLIED = new Condition("hand-over applied");
+
+  List<Step> around(List<Step> others) {
+    List<FormerNode> nodes = FormerNode.all(context);
+    List<Step> steps = new ArrayList<>();
+    nodes.forEach(node -> steps.addAll(new Preparation(context, node).steps()));
+    others.forEach(step -> steps.add(ordered(step)));
+    for (Layer.Drbd resource : DeclaredResources.all(context.cluster())) {
+      context.activeOn(resource).forEach(node -> steps.add(startUnits(resource, node)));
+    }
+    nodes.stream().filter(FormerNode::runsFormerPacemaker).forEach(it -> steps.add(stop(it)));
+    nodes.stream().filter(node -> node.cib().isPresent()).forEach(it -> steps.add(retire(it)));
+    nodes.forEach(node -> steps.add(finish(node)));
+    return steps;
+  }
+
+  private Step ordered(Step step) {
+    Set<Condition> needs = new HashSet<>(Set.of(Preparation.DONE));
+    Set<Condition> provides = new HashSet<>(Set.of(APPLIED));
+    if (step.provides().contains(Condition.member(step.node()))
+        || step.provides().contains(Condition.node("pacemaker", step.node()))) {
+      needs.addAll(Set.of(STARTED, RETIRED));
+    }
+    if (step.subject() instanceof Subject.OfLayer(var name)) {
+      provides.add(CONVERTED);
+      // starting a unit also starts those of DRBD, which have to take turns
+      Layer layer = context.cluster().layer(name);
+      context
+          .cluster()
+          .mobility(layer)
+          .resource()
+          .filter(resource -> !resource.equals(layer))
+          .ifPresent(resource -> needs.add(Condition.ready(resource.name(), step.node())));
+    }
+    return step.also(needs, provides);
+  }
+
+  private Step startUnits(Layer.Drbd resource, NodeName node) {
+    Step.Builder step =
+        Step.layer(resource.name(), "start-units", node)
+            .says(
+                "Let Cairn's units take over the running layers of " + resource.name(),
+                "they were started without these units")
+            .mark(PlanSymbol.CHANGE)
+            .guard(Guard.isPrimary(resource.name()))
+            .runs(Command.exec("systemctl", "start", "--", Units.target(resource.name())));
+    for (Layer layer : context.cluster().movingWith(resource)) {
+      Units.active(layer, context.cluster()).map(HandOverPlanner::isActive).ifPresent(step::check);
+      if (layer instanceof Layer.Address address) {
+        step.runs(dropFormerPrefix(address));
+      }
+    }
+    return step.needs(Preparation.DONE, CONVERTED).provides(STARTED).build();
+  }
+
+  private static Guard isActive(String unit) {
+    return Guard.that(unit + " is active", "systemctl is-active -- " + Shell.quote(unit));
+  }
+
+  /** The unit has added the address beside the agent's, so connections stay open. */
+  private static Command dropFormerPrefix(Layer.Address layer) {
+    return Command.script(
+        """
+        if ip -oneline address show to %1$s | grep -q -F ' %2$s '; then
+          ip -oneline address show to %1$s | while read -r _ nic _ address _; do
+            [ "$address" = %2$s ] || ip address delete "$address" dev "$nic"
+          done
+        fi"""
+            .formatted(layer.address().address(), layer.address()));
+  }
+
+  private static Step stop(FormerNode node) {
+    return Step.node("hand-over", "stop", node.name())
+        .says("Stop the former Pacemaker", "Cairn's units run its resources")
+        .mark(PlanSymbol.CHANGE)
+        .guard(
+            Guard.that(
+                "the cluster is in maintenance mode",
+                "crm_attribute --name maintenance-mode --query | grep -q value=true"))
+        .runs(Command.exec("systemctl", "stop", "--", "pacemaker.service"))
+        .needs(STARTED)
+        .provides(STOPPED)
+        .build();
+  }
+
+  // Pacemaker's drop-ins keep systemd from restarting a service (lib/services/systemd.c)
+  private Step retire(FormerNode node) {
+    Step.Builder step =
+        Step.node("hand-over", "retire", node.name())
+            .says("Remove the former CIB", "a copy is in " + FormerNode.CIB)
+            .mark(PlanSymbol.DESTROY)
+            .guard(Guard.that(FormerNode.CIB + " exists", "[ -s " + FormerNode.CIB + " ]"))
+            .guard(
+                Guard.that(
+                    "Pacemaker does not run", "! systemctl --quiet is-active pacemaker.service"))
+            .runs(Command.exec("systemctl", "stop", "--", "corosync.service"));
+    if (context.cluster().failover() == Failover.MANUAL) {
+      step.runs(
+          Command.exec("systemctl", "disable", "--quiet", "pacemaker.service", "corosync.service"));
+    }
+    return step.runs(
+            Command.script(
+                "rm -f /run/systemd/system/*.d/50-pacemaker.conf /var/lib/pacemaker/cib/*\nsync /var/lib/pacemaker/cib"))
+        .needs(STARTED, STOPPED)
+        .provides(RETIRED)
+        .build();
+  }
+
+  private static Step finish(FormerNode node) {
+    return Step.node("hand-over", "finish", node.name())
+        .says("Record that the hand-over has ended", "Cairn adopts nothing else from then on")
+        .runs(Command.script(": > %1$s; sync %1$s".formatted(FormerNode.DONE)))
+        .needs(APPLIED, STARTED, RETIRED)
+        .build();
+  }
+}

@@ -1,0 +1,78 @@
+package io.cairn.handover;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.lvm.state.LvmFacts;
+import io.cairn.engine.lvm.state.Vg;
+import io.cairn.engine.lvm.state.VgLayers;
+import io.cairn.engine.snapshot.SnapshotTags;
+import io.cairn.engine.step.Command;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The cluster's tag, which makes a hand-built volume group and its declared volumes Cairn's. */
+record LvmTags(Layer.VolumeGroup group, NodeName node, Context context) {
+  /** The commands that add the missing tags. */
+  List<Command> commands() {
+    List<Command> commands = new ArrayList<>(tags("--addtag"));
+    // the LVM engine turns it off for other groups, once their unit is enabled
+    if (autoactivates() && context.cluster().mobility(group).resource().isPresent()) {
+      commands.add(autoactivation("n"));
+    }
+    return commands;
+  }
+
+  /** Shell for any node: a volume group on DRBD is changed where it is active. */
+  Optional<String> undo() {
+    List<Command> commands = new ArrayList<>(tags("--deltag"));
+    if (autoactivates()) {
+      commands.add(autoactivation("y"));
+    }
+    return Optional.of(commands.stream().map(Command::toShell).collect(Collectors.joining("; ")))
+        .filter(all -> !all.isEmpty())
+        .map(all -> "if [ -d /dev/%s ]; then %s; fi".formatted(group.name(), all));
+  }
+
+  private Optional<LvmFacts> facts() {
+    return context.facts(node).map(LvmFacts::of);
+  }
+
+  private Optional<Vg> seen() {
+    return facts().flatMap(facts -> facts.group(group.name()));
+  }
+
+  private boolean autoactivates() {
+    return seen().filter(vg -> vg.activation() == Vg.Activation.BY_ITSELF).isPresent();
+  }
+
+  private Command autoactivation(String value) {
+    return Command.exec("vgchange", "--setautoactivation", value, "--", group.name().text());
+  }
+
+  /** That option for each declared object that lacks the tag now. */
+  private List<Command> tags(String option) {
+    String tag = SnapshotTags.cluster(context.cluster().name());
+    Stream<Command> ofGroup =
+        seen().stream()
+            .filter(vg -> !vg.tags().contains(tag))
+            .map(vg -> Command.exec("vgchange", option, tag, "--", vg.name()));
+    Stream<Command> ofVolumes =
+        new VgLayers(group, context.cluster())
+            .at(node).all().stream()
+                .flatMap(
+                    layer ->
+                        facts()
+                            .flatMap(it -> it.volume(group.name(), layer.name().text()))
+                            .stream())
+                .filter(volume -> !volume.tags().contains(tag))
+                .map(
+                    volume ->
+                        Command.exec(
+                            "lvchange", option, tag, "--", group.name() + "/" + volume.name()));
+    return Stream.concat(ofGroup, ofVolumes).toList();
+  }
+}

@@ -1,0 +1,175 @@
+package io.cairn.handover;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.FencePeer;
+import io.cairn.engine.drbd.state.DeclaredResources;
+import io.cairn.engine.lvm.plan.LvmConfig;
+import io.cairn.engine.lvm.state.LvmPaths;
+import io.cairn.engine.step.Command;
+import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.PlanSymbol;
+import io.cairn.engine.step.Step;
+import io.cairn.graph.Cluster;
+import io.cairn.shell.Script;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The steps that give an adopted cluster back to its former configuration. */
+public record ReleasePlanner(Context context) {
+  private static final Condition UNMANAGED = new Condition("Cairn's Pacemaker stopped");
+  private static final Condition RESTORED = new Condition("former files restored");
+  private static final Condition ADJUSTED = new Condition("former DRBD settings applied");
+  private static final Condition STARTED = new Condition("former Pacemaker started");
+  private static final Condition RESUMED = new Condition("former Pacemaker manages");
+
+  /** The reason why the former configuration cannot be restored; empty if it can. */
+  public Optional<String> obstacle() {
+    Cluster cluster = context.cluster();
+    List<FormerNode> nodes = FormerNode.all(context);
+    if (!context.observed().unreachable().isEmpty()) {
+      return Optional.of("all nodes are needed: " + context.observed().unreachable());
+    }
+    if (!cluster.adopts() || nodes.isEmpty()) {
+      return Optional.of("the file does not have 'adopt: true'");
+    }
+    for (FormerNode node : nodes) {
+      if (!node.has(FormerNode.KEPT)) {
+        return Optional.of(node.name() + " has no former configuration in " + FormerNode.KEPT);
+      }
+      if (!node.adoptedLayers().equals(KeptConfiguration.layers(cluster))) {
+        return Optional.of(
+            "the former configuration fits exactly these layers: "
+                + String.join(", ", node.adoptedLayers()));
+      }
+    }
+    if (nodes.stream().noneMatch(node -> node.has(FormerNode.DONE))) {
+      return Optional.of("the hand-over has not ended; 'cairn apply' ends it");
+    }
+    boolean hasWatchdog = cluster.nodes().values().stream().anyMatch(it -> it.fencing().watchdog());
+    return hasWatchdog || cluster.policy().witness().isPresent() || cluster.firewall().isPresent()
+        ? Optional.of(
+            "remove 'witness', 'watchdog' and 'firewall' from the file, and apply it first")
+        : Optional.empty();
+  }
+
+  public List<Step> steps() {
+    List<FormerNode> nodes = FormerNode.all(context);
+    List<Step.Builder> steps = new ArrayList<>();
+    steps.addAll(inTurn(nodes, "stop", this::stopPacemaker));
+    nodes.forEach(node -> steps.add(restore(node)));
+    // A node takes verify-alg and csums-alg from its peer (drbd_receiver.c, receive_SyncParam), so
+    // the first one is adjusted again.
+    List<FormerNode> twice = Stream.concat(nodes.stream(), nodes.stream()).toList();
+    steps.addAll(inTurn(twice, "adjust", this::adjust));
+    List<FormerNode> members = nodes.stream().filter(node -> node.has(FormerNode.CIB)).toList();
+    members.forEach(node -> steps.add(startPacemaker(node)));
+    members.stream().limit(1).forEach(node -> steps.add(resume(node, members.size())));
+    nodes.forEach(node -> steps.add(forget(node)));
+    return steps.stream().map(step -> step.mark(PlanSymbol.CHANGE).build()).toList();
+  }
+
+  private static List<Step.Builder> inTurn(
+      List<FormerNode> nodes, String verb, UnaryOperator<Step.Builder> content) {
+    List<Step.Builder> steps = new ArrayList<>();
+    for (int turn = 1; turn <= nodes.size(); turn++) {
+      steps.add(
+          content.apply(
+              Step.node("release", verb + "-" + turn, nodes.get(turn - 1).name())
+                  .needs(new Condition(verb + (turn - 1)))
+                  .provides(new Condition(verb + turn))));
+    }
+    return steps;
+  }
+
+  private static Script script(String name) {
+    return Script.resource(ReleasePlanner.class, name).withoutFinalNewline();
+  }
+
+  private String resources() {
+    return DeclaredResources.all(context.cluster()).stream()
+        .map(resource -> resource.name().text())
+        .collect(Collectors.joining(" "));
+  }
+
+  private Step.Builder stopPacemaker(Step.Builder step) {
+    return step.says(
+            "Stop Cairn's Pacemaker, and leave all resources running",
+            "there is no automatic failover until the plan ends")
+        .guard(
+            Guard.that(
+                "the replicas are in sync, on the disks that the former files name",
+                script("same-disks.sh")
+                    .withShell("resources", resources())
+                    .withShell("files", KeptConfiguration.FILES)
+                    .text()))
+        .runs(
+            Command.script(
+                "if [ -e %s ]; then\n%s\nfi".formatted(FencePeer.DECIDES, FencePeer.HAND_BACK)))
+        .provides(UNMANAGED);
+  }
+
+  private Step.Builder restore(FormerNode node) {
+    return Step.node("release", "restore", node.name())
+        .says(
+            "Remove Cairn's units, tags and labels, and restore the former files",
+            "the layers keep running without units")
+        .runs(
+            Command.script(
+                script("restore.sh")
+                    .with("header", ManagedFile.HEADER.strip())
+                    .withShell("files", KeptConfiguration.FILES)
+                    .withShell("retired", KeptConfiguration.RETIRED)
+                    .text()),
+            Command.put(ManagedFile.without(LvmPaths.LOCAL, LvmConfig.BLOCK)),
+            Command.exec("sh", KeptConfiguration.UNDO))
+        .needs(UNMANAGED)
+        .provides(RESTORED);
+  }
+
+  private Step.Builder adjust(Step.Builder step) {
+    return step.says("Adjust DRBD to the former files", "it runs with Cairn's settings")
+        .runs(Command.script(script("adjust.sh").withShell("resources", resources()).text()))
+        .needs(RESTORED)
+        .provides(ADJUSTED);
+  }
+
+  private static Step.Builder startPacemaker(FormerNode node) {
+    return Step.node("release", "start", node.name())
+        .says("Start Pacemaker with the former CIB, in maintenance mode", "it probes all resources")
+        .runs(Command.script(script("start.sh").withShell("cib", FormerNode.CIB).text()))
+        .needs(ADJUSTED)
+        .provides(STARTED);
+  }
+
+  private static Step.Builder resume(FormerNode node, int members) {
+    return Step.node("release", "resume", node.name())
+        .says(
+            "End maintenance mode, unless Pacemaker would stop a resource",
+            "the former constraints may move resources back")
+        .effect(Effect.DISRUPTIVE)
+        .runs(
+            Command.script(
+                script("resume.sh")
+                    .withShell("nodeCount", members)
+                    .withShell("awaitIdle", FencePeer.AWAIT_IDLE)
+                    .text()))
+        .needs(STARTED)
+        .provides(RESUMED);
+  }
+
+  private static Step.Builder forget(FormerNode node) {
+    return Step.node("release", "forget", node.name())
+        .says("Remove Cairn's markers and secrets", "the cluster is released")
+        .runs(
+            Command.script(
+                "cd /var/lib/cairn\nrm -rf holder drbd secrets pacemaker " + FormerNode.KEPT))
+        .needs(ADJUSTED, RESUMED);
+  }
+}
