@@ -59,7 +59,7 @@ fence_peer() {
 read_state
 if ! is_primary; then
   judge_replica
-  if [ "$replica" = unusable ] || is_banned "$self"; then
+  if [ "$replica" = unusable ] || ! is_unbanned "$self"; then
     say err "not promoted: the local replica may lack writes from $peer"
     exit 1
   fi
@@ -70,14 +70,14 @@ fi
 tries=0
 while [ -n "$state" ] && ! is_connected && { is_primary || [ $tries -lt 300 ]; }; do
   look_at_peer
-  if [ $seen = unknown ] || is_banned "$self"; then
+  if [ $seen = unknown ] || ! is_unbanned "$self"; then
     : # if two nodes banned each other, both would write
   elif [ $seen = offline ]; then
     if ban_peer; then
       say warning "$peer is fenced or shut down, and may not take over until it is resynchronized"
       exit 7
     fi
-  elif [ "$use" = both ] && [ $seen = online ] && ! is_banned "$peer"; then
+  elif [ "$use" = both ] && [ $seen = online ] && is_unbanned "$peer"; then
     fence_peer && ban_peer && exit 7
     tries=$((tries + 20))
   elif peer_knows_its_ban; then

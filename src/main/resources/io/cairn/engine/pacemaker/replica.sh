@@ -31,7 +31,8 @@ is_suspended() { [ -n "$suspended" ]; }
 is_member() { crm_node --partition | tr ' ' '\n' | grep -qxF "$1"; }
 
 # A ban is the permanent node attribute cairn-behind-RESOURCE, set by the peer before it writes alone.
-is_banned() { [ "$(crm_attribute --node "$1" --name "cairn-behind-$resource" --query --quiet 2> /dev/null)" = yes ]; }
+# False while the CIB cannot be read: crm_attribute exits with 105 then, as for a missing attribute, but prints no default.
+is_unbanned() { [ "$(crm_attribute --node "$1" --name "cairn-behind-$resource" --query --quiet --default no 2> /dev/null)" = no ]; }
 
 # Only the node that set a ban lifts it. The lock keeps the lifting from racing with the ban for a new disconnect.
 ban_peer() {

@@ -86,6 +86,16 @@ class ReplicaTest {
   }
 
   @Test
+  void aNodeThatCannotReadItsBanIsNotPromoted() throws Exception {
+    node.drbd(IN_SYNC);
+    node.run("node.sh", "start");
+    node.drbd(ALONE);
+    node.program("crm_attribute", "case $* in *--query*) exit 105 ;; esac");
+    assertThat(promotion()).isEqualTo(1);
+    assertThat(node.calls()).doesNotContain(BAN);
+  }
+
+  @Test
   void aNodeThatBootedAloneNeedsTheOperatorsWord() throws Exception {
     node.drbd(BOOTED);
     node.run("node.sh", "start");
