@@ -70,10 +70,9 @@ public record MonitoringLine(State state, String text) {
     if (!answers(status)) {
       return State.UNKNOWN;
     }
-    State seen = state(Verdict.seen(status).health());
-    // an outage during a change is expected, so not CRITICAL; but not OK either, since a change can
-    // take hours and something else may fail meanwhile
-    return status.isBeingChanged() && seen != State.OK ? State.WARNING : seen;
+    Health seen = Verdict.seen(status).health();
+    // a running change explains a missing layer, but not a failure: it can take hours
+    return status.isBeingChanged() && seen == Health.ABSENT ? State.WARNING : state(seen);
   }
 
   private static State state(Health health) {

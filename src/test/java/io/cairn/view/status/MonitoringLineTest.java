@@ -37,7 +37,7 @@ class MonitoringLineTest {
 
   @Test
   void aChangeAtWorkDoesNotHideWhatFails() {
-    assertThat(MonitoringLine.of(ErpStatus.beingChanged()).state()).isEqualTo(State.WARNING);
+    assertThat(MonitoringLine.of(ErpStatus.beingChanged()).state()).isEqualTo(State.CRITICAL);
   }
 
   @Test
