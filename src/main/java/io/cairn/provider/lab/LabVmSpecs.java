@@ -160,6 +160,10 @@ final class LabVmSpecs {
     String last = path.substring(path.lastIndexOf('/') + 1);
     String hint = path.startsWith(VIRTIO) ? path.substring(VIRTIO.length()) : last;
     Size size = cluster.lab().disks().getOrDefault(hint, DISK);
+    if (path.equals(VIRTIO + "system") || path.equals(VIRTIO + "boot")) {
+      throw new LabFailure(
+          "The lab's VMs boot from " + path + ". Use another disk name in the cluster file.");
+    }
     if (path.startsWith(VIRTIO) && hint.length() <= SERIAL_BYTES) {
       return new LabVmSpec.Disk(hint, size, Optional.empty());
     }
