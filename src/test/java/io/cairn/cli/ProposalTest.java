@@ -64,7 +64,11 @@ class ProposalTest {
     try (Stream<Path> examples = Files.list(Path.of("examples"))) {
       assertThat(Examples.NAMES.split("\\|"))
           .containsExactlyInAnyOrderElementsOf(
-              examples.map(file -> file.getFileName().toString().replace(".yaml", "")).toList())
+              examples
+                  .map(file -> file.getFileName().toString())
+                  .filter(name -> name.endsWith(".yaml"))
+                  .map(name -> name.replace(".yaml", ""))
+                  .toList())
           .allSatisfy(name -> assertThat(Examples.text(name)).isPresent());
     }
   }
