@@ -1,8 +1,9 @@
 # A pair as the guides of LINBIT and ClusterLabs build it, without Cairn, and with the usual mistakes.
 # The first argument names the stage to run on this node.
 #
-#   raid1 hdd -> vg0 -> webdata -> DRBD web -> ext4, floating IP, a service and PostgreSQL under Pacemaker
-#                    -> pool -> files -> DRBD share -> vgshare -> home -> XFS from fstab, and a container
+#   disk -> system -> logs -> ext4 from fstab
+#                  -> webdata -> DRBD web -> ext4, floating IP, a service and PostgreSQL under Pacemaker
+#   raid1 hdd -> vg0 -> pool -> files -> DRBD share -> vgshare -> home -> XFS from fstab, and a container
 # shellcheck disable=SC2016 # systemd-run passes scripts on
 set -eu
 
@@ -26,13 +27,19 @@ storage() {
   mdadm --create /dev/md/hdd --run --assume-clean --level=1 --raid-devices=2 /dev/disk/by-id/virtio-hdd1 /dev/disk/by-id/virtio-hdd2
   reject /dev/vg0/files
   vgcreate vg0 /dev/md/hdd
-  lvcreate --size 200M --name webdata vg0
+  vgcreate system /dev/disk/by-id/virtio-ssd
+  lvcreate --size 20M --name logs system
+  mkfs.ext4 -q /dev/system/logs
+  mkdir /srv/logs
+  echo '/dev/system/logs /srv/logs ext4 defaults 0 2' >> /etc/fstab
+  mount /srv/logs
+  lvcreate --size 200M --name webdata system
   lvcreate --size 300M --thinpool pool vg0
   lvcreate --virtualsize 1G --thin --name files vg0/pool
   ip address add "10.0.254.$([ "$(uname -n)" = alice ] && echo 1 || echo 2)/30" dev eth1 2> /dev/null || true
   ip link set eth1 up
   sed -i 's/usage-count yes/usage-count no/' /etc/drbd.d/global_common.conf
-  resource web 3 7801 /dev/vg0/webdata
+  resource web 3 7801 /dev/system/webdata
   resource share 5 7805 /dev/vg0/files
   sed -i 's/net { /net { after-sb-0pri discard-younger-primary; /' /etc/drbd.d/share.res
   /usr/share/mdadm/mkconf > /etc/mdadm/mdadm.conf
@@ -40,7 +47,15 @@ storage() {
   drbdadm up all
   mkdir -p /srv/www /srv/home /var/lib/lxc/wiki
   echo '/dev/vgshare/home /srv/home xfs noatime,nofail 0 0' >> /etc/fstab
-  printf 'lxc.rootfs.path = dir:/srv/home/wiki\nlxc.start.auto = 1\n' > /var/lib/lxc/wiki/config
+  cat > /var/lib/lxc/wiki/config <<'END'
+lxc.rootfs.path = dir:/srv/home/wiki
+lxc.mount.entry = /usr usr none ro,bind,create=dir 0 0
+lxc.net.0.type = empty
+lxc.apparmor.profile = unconfined
+lxc.init.cmd = /usr/bin/sleep infinity
+lxc.signal.halt = SIGKILL
+lxc.start.auto = 1
+END
   printf '[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n' > /etc/systemd/system/shop.service
   systemctl enable shop.service
 }
@@ -59,6 +74,9 @@ data() {
   lvcreate --size 320M --name home vgshare
   mkfs.xfs -q /dev/vgshare/home
   mount /srv/home
+  mkdir /srv/home/wiki /srv/home/wiki/proc /srv/home/wiki/dev
+  ln -s usr/lib usr/lib64 /srv/home/wiki
+  lxc-start --name wiki
 }
 
 pacemaker() {
@@ -196,6 +214,8 @@ repair_cib() {
 END
   done
   crm_attribute --name stonith-enabled --update true
+  # no BMC answers at these addresses
+  until crm_mon --one-shot --output-as=xml | grep -q '<failure '; do sleep 2; done
 }
 
 # on bob: a client that notes each acknowledged row

@@ -8,4 +8,5 @@ networks:
   lan:         { subnet: 10.1.0.0/24, interface: eth0 }
 layers:
   hdd: { type: raid1, over: [/dev/disk/by-id/virtio-hdd1, /dev/disk/by-id/virtio-hdd2] }
-lab: { memory: 768M, disks: { hdd1: 700M, hdd2: 700M } }
+  system: { type: vg, over: /dev/disk/by-id/virtio-ssd }
+lab: { memory: 768M, disks: { hdd1: 700M, hdd2: 700M, ssd: 400M } }

@@ -29,6 +29,7 @@ public enum Code implements MessageCode {
   ADOPT_HEARTBEAT_TIMING("ADOPT-19", "Inconsistent Heartbeat timing"),
   ADOPT_HEARTBEAT_CRC("ADOPT-20", "Heartbeat messages are not authenticated"),
   ADOPT_PACEMAKER_DOWN("ADOPT-21", "Pacemaker does not run"),
+  ADOPT_RESOURCE_FAILED("ADOPT-22", "Pacemaker resource or node has failed"),
   ADOPT_REFUSED("ADOPT-23", "Cluster cannot be handed over"),
   ADOPT_CHANGES_LAYERS("ADOPT-24", "Cluster file asks for more than the hand-over"),
   ADOPT_PENDING("ADOPT-25", "Hand-over is not finished"),

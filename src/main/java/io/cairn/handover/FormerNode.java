@@ -88,6 +88,14 @@ record FormerNode(NodeName name, ForeignServer server) {
             .anyMatch(file -> !file.isOurs() && file.resources().contains(resource.name().text()));
   }
 
+  boolean freezesWithoutPeer(Layer.Drbd resource) {
+    return Optional.ofNullable(server.drbd().resources().get(resource.name().text()))
+        .filter(it -> server.state(it).isPresent())
+        .flatMap(it -> it.option("fencing"))
+        .filter("resource-and-stonith"::equals)
+        .isPresent();
+  }
+
   /** The former CIB, live or stored; empty once it is removed, or Cairn's. */
   Optional<ForeignCib> cib() {
     return server

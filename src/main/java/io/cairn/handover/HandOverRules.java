@@ -31,6 +31,7 @@ record HandOverRules(Context context) {
       node.primitives().forEach(primitive -> undeclared(primitive).ifPresent(findings::add));
       if (!hasBegun) {
         findings.addAll(manager(node));
+        findings.addAll(new UndeclaredUsers(context, node).findings());
         DeclaredResources.on(context.cluster(), node.name())
             .forEach(resource -> findings.addAll(resource(resource, node)));
       }
@@ -57,7 +58,7 @@ record HandOverRules(Context context) {
         .toList();
   }
 
-  private static Finding refusal(Location where, String seen, String correction) {
+  static Finding refusal(Location where, String seen, String correction) {
     return Finding.error(Code.ADOPT_REFUSED)
         .at(where)
         .saw(seen, "")
@@ -94,6 +95,19 @@ record HandOverRules(Context context) {
       findings.add(
           refusal(where, "a CIB, but Pacemaker does not run", "Start Pacemaker on this node."));
     }
+    node.cib().stream()
+        .flatMap(cib -> cib.configuration().all("nvpair").stream())
+        .filter(pair -> pair.attribute("name").equals("target-role"))
+        .filter(pair -> pair.attribute("value").matches("(?i)stopped|slave|unpromoted"))
+        .map(
+            pair ->
+                refusal(
+                    Location.of("Pacemaker: " + pair.attribute("id")),
+                    "a resource with target-role="
+                        + pair.attribute("value")
+                        + ", which Cairn would start",
+                    "Start the resource, or delete it from the CIB and the file."))
+        .forEach(findings::add);
     if (node.cib().isPresent() && node.server().corosync().contains("device {")) {
       findings.add(
           refusal(
@@ -188,18 +202,37 @@ record HandOverRules(Context context) {
               "a resource that no layer of the file describes",
               "Declare it as a layer, or delete it from the CIB."));
     }
+    if (resource instanceof ManagedResource.FloatingIp ip && changesIpv6Prefix(ip)) {
+      return Optional.of(
+          refusal(
+              where,
+              "an IPv6 address with another prefix length than in the file",
+              "Give the agent the network's prefix length, as cidr_netmask."));
+    }
     return resource instanceof ManagedResource.Service service && !isReplaceable(primitive, service)
         ? Optional.of(
             refusal(
                 where,
                 "an agent that may start the service with other data or settings than its unit",
-                "Move the settings to the service's own configuration, and replace the agent by the systemd unit in the CIB."))
+                "Move the settings to the service's own configuration, and replace the agent by the systemd unit in the CIB. pgsql may stay, with 'pgdata' and a 'config' below /etc/postgresql."))
         : Optional.empty();
   }
 
-  /** A guard compares PostgreSQL's data directories; the mysql agent has defaults of its own. */
+  /** Unlike an IPv4 address, it cannot be on a NIC with two prefix lengths. */
+  private boolean changesIpv6Prefix(ManagedResource.FloatingIp ip) {
+    return context.cluster().layers().values().stream()
+        .anyMatch(
+            layer ->
+                layer instanceof Layer.Address declared
+                    && ip.isDescribedBy(layer)
+                    && !declared.address().address().isIpv4()
+                    && ip.prefix().filter(it -> it != declared.address().prefix()).isPresent());
+  }
+
+  /** The agents pgsql and mysql have defaults of their own. */
   private static boolean isReplaceable(CibPrimitive primitive, ManagedResource.Service service) {
     return primitive.type().equals("pgsql")
-        || !(service.hasSettings() || (primitive.standard() + primitive.type()).equals("ocfmysql"));
+        ? PgsqlAgent.of(primitive).isPresent()
+        : !(service.hasSettings() || (primitive.standard() + primitive.type()).equals("ocfmysql"));
   }
 }

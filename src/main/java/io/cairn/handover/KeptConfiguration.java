@@ -6,7 +6,6 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
-import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
 import io.cairn.proposal.foreign.CibPrimitive;
 import io.cairn.proposal.foreign.ManagedResource;
@@ -47,8 +46,19 @@ record KeptConfiguration(Context context, FormerNode node) {
             .text());
   }
 
+  /** The layers, each with the value by which the former configuration knows it. */
   static List<String> layers(Cluster cluster) {
-    return cluster.layers().keySet().stream().map(LayerName::text).sorted().toList();
+    return cluster.layers().values().stream().map(it -> it.name() + identity(it)).sorted().toList();
+  }
+
+  private static String identity(Layer layer) {
+    if (layer instanceof Layer.FileSystem fileSystem) {
+      return " at " + fileSystem.mount();
+    }
+    if (layer instanceof Layer.Address address) {
+      return " with " + address.address();
+    }
+    return layer instanceof Layer.Service service ? " as " + service.unit() : "";
   }
 
   /** The primary may be another node by then, so each line first looks for its object. */

@@ -41,12 +41,13 @@ record LvmTags(Layer.VolumeGroup group, NodeName node, Context context) {
     return context.facts(node).map(LvmFacts::of);
   }
 
-  private Optional<Vg> seen() {
-    return facts().flatMap(facts -> facts.group(group.name()));
+  /** Empty for an existing group, in which only the declared volumes become Cairn's. */
+  private Optional<Vg> ownGroup() {
+    return facts().filter(_ -> !group.isExisting()).flatMap(facts -> facts.group(group.name()));
   }
 
   private boolean autoactivates() {
-    return seen().filter(vg -> vg.activation() == Vg.Activation.BY_ITSELF).isPresent();
+    return ownGroup().filter(vg -> vg.activation() == Vg.Activation.BY_ITSELF).isPresent();
   }
 
   private Command autoactivation(String value) {
@@ -57,7 +58,7 @@ record LvmTags(Layer.VolumeGroup group, NodeName node, Context context) {
   private List<Command> tags(String option) {
     String tag = SnapshotTags.cluster(context.cluster().name());
     Stream<Command> ofGroup =
-        seen().stream()
+        ownGroup().stream()
             .filter(vg -> !vg.tags().contains(tag))
             .map(vg -> Command.exec("vgchange", option, tag, "--", vg.name()));
     Stream<Command> ofVolumes =

@@ -2,6 +2,7 @@ package io.cairn.handover;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.FencePeer;
+import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.filesystem.AdoptedFileSystem;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
@@ -9,12 +10,17 @@ import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.Failover;
 import io.cairn.graph.Layer;
 import io.cairn.proposal.foreign.CibPrimitive;
+import io.cairn.proposal.foreign.GuestDisk;
 import io.cairn.shell.Script;
+import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The steps of a hand-over on one node that precede those of all other engines. */
 record Preparation(Context context, FormerNode node) {
@@ -27,10 +33,11 @@ record Preparation(Context context, FormerNode node) {
   private static final Guard NO_SBD =
       Guard.that("SBD does not run", "! systemctl --quiet is-active sbd.service");
 
-  private static final Guard UNIT_SERVES_DATABASE =
+  // the agents LVM and LVM-activate rewrite the system ID, or override the list, at each start
+  private static final Guard NO_VOLUME_LIST =
       Guard.that(
-          "postgresql.service would start the running database",
-          Script.resource(Preparation.class, "same-database.sh").withoutFinalNewline().text());
+          "lvm.conf has no activation/volume_list",
+          "! lvmconfig activation/volume_list 2> /dev/null");
 
   List<Step> steps() {
     List<Step.Builder> changes = new ArrayList<>();
@@ -42,9 +49,15 @@ record Preparation(Context context, FormerNode node) {
             .ifPresent(changes::add);
       } else if (layer instanceof Layer.VolumeGroup group && isActive(layer)) {
         tag(group).ifPresent(changes::add);
-      } else if (layer instanceof Layer.Service service && isActive(layer)) {
+      } else if (layer instanceof Layer.Service service && isActive(layer) && hasItsData(service)) {
         agent(service).map(agent -> restart(service, agent)).ifPresent(changes::add);
+        container(service).map(container -> restart(service, container)).ifPresent(changes::add);
       }
+    }
+    if (context.cluster().failover() == Failover.MANUAL) {
+      DeclaredResources.on(context.cluster(), node.name()).stream()
+          .filter(node::freezesWithoutPeer)
+          .forEach(resource -> changes.add(endFencing(resource)));
     }
     List<Step.Builder> steps = new ArrayList<>();
     if (!FormerNode.hasBegun(context)) {
@@ -69,10 +82,44 @@ record Preparation(Context context, FormerNode node) {
             .guard(NO_SBD)
             .runs(new KeptConfiguration(context, node).keep())
             .provides(KEPT);
-    if (node.primitives().stream().anyMatch(primitive -> primitive.type().equals("pgsql"))) {
-      step.guard(UNIT_SERVES_DATABASE);
+    node.primitives().stream()
+        .flatMap(primitive -> PgsqlAgent.of(primitive).stream())
+        .forEach(agent -> step.guard(agent.isStartedByUnit()));
+    for (Layer layer : context.cluster().bottomUpOn(node.name())) {
+      if (layer instanceof Layer.Service service && service.unit().startsWith("lxc@")) {
+        step.guard(knowsContainer(service));
+      } else if (layer instanceof Layer.VolumeGroup && isReplicated(layer)) {
+        step.guard(NO_VOLUME_LIST).guard(hasNoSystemId(layer));
+      }
     }
     return step;
+  }
+
+  private boolean isReplicated(Layer layer) {
+    return context.cluster().mobility(layer).resource().isPresent();
+  }
+
+  private static Guard hasNoSystemId(Layer group) {
+    return Guard.that(
+        group.name() + " has no system ID, which would keep it from failing over (lvmsystemid(7))",
+        "! vgs --noheadings --options systemid %s 2> /dev/null | grep '[^ ]'"
+            .formatted(group.name()));
+  }
+
+  /** The configuration is either on each node, or on replicated storage. */
+  private Guard knowsContainer(Layer.Service service) {
+    String config = service.unit().replaceFirst("lxc@(.*)\\.service", "/var/lib/lxc/$1/config");
+    String replicated =
+        context.cluster().bottomUpOn(node.name()).stream()
+            .filter(this::isReplicated)
+            .flatMap(
+                layer -> layer instanceof Layer.FileSystem it ? Stream.of(it.mount()) : Stream.of())
+            .map(mount -> Shell.quote(mount) + "/* | ")
+            .collect(Collectors.joining());
+    return Guard.that(
+        "this node has " + config,
+        "case $(readlink -m %1$s) in %2$s'') ;; *) ls %1$s ;; esac"
+            .formatted(Shell.quote(config), replicated));
   }
 
   private Step.Builder unmanage() {
@@ -86,6 +133,16 @@ record Preparation(Context context, FormerNode node) {
             Command.script(FencePeer.AWAIT_IDLE))
         .needs(KEPT)
         .provides(UNMANAGED);
+  }
+
+  /** Without a fence-peer handler, that policy would suspend I/O for good (drbd_nl.c). */
+  private Step.Builder endFencing(Layer.Drbd resource) {
+    return Step.layer(resource.name(), "end-fencing", node.name())
+        .says("Turn off DRBD's fencing policy", "manual failover has no fence-peer handler")
+        .runs(
+            Command.script(
+                "drbdsetup disk-options \"$(drbdadm sh-minor %s)\" --fencing=dont-care"
+                    .formatted(resource.name())));
   }
 
   private Optional<Step.Builder> retireFstabLine(Layer.FileSystem layer) {
@@ -145,18 +202,57 @@ record Preparation(Context context, FormerNode node) {
 
   // an umbrella unit such as postgresql.service may be active without its members
   private Step.Builder restart(Layer.Service service, CibPrimitive agent) {
-    return Step.layer(service.name(), "restart", node.name())
-        .says(
-            "Restart " + service.name() + " once, as " + service.unit(),
-            "the agent " + agent.type() + " started it without systemd")
-        .effect(Effect.DISRUPTIVE)
+    return restart(service, "the agent " + agent.type() + " started it without systemd")
         .runs(
             Command.script(
                 Script.resource(Preparation.class, "restart.sh")
                     .withoutFinalNewline()
                     .with("unit", service.unit())
                     .with("resource", agent.id())
+                    .withShell(
+                        "isRunning",
+                        PgsqlAgent.of(agent)
+                            .map(PgsqlAgent::isOnline)
+                            .orElse("systemctl is-active -- " + Shell.quote(service.unit())))
                     .with("marker", FormerNode.KEPT + "/restarted-" + service.name())
                     .text()));
+  }
+
+  /** The service's container, if lxc-start(1) started it without its unit. */
+  private Optional<GuestDisk> container(Layer.Service service) {
+    return node.server().guestDisks().stream()
+        .filter(disk -> disk.state() == GuestDisk.State.RUNNING && disk.isDescribedBy(service))
+        .findFirst();
+  }
+
+  private Step.Builder restart(Layer.Service service, GuestDisk container) {
+    return restart(service, "the container was started without systemd")
+        .runs(
+            Command.exec("lxc-stop", "--name", container.guest()),
+            Command.exec("systemctl", "start", "--", service.unit()));
+  }
+
+  private Step.Builder restart(Layer.Service service, String why) {
+    Step.Builder step =
+        Step.layer(service.name(), "restart", node.name())
+            .says("Restart " + service.name() + " once, as " + service.unit(), why)
+            .effect(Effect.DISRUPTIVE);
+    data(service)
+        .forEach(
+            it -> step.guard(Guard.isMounted(it.mount(), context.deviceBelow(it, node.name()))));
+    return step;
+  }
+
+  /**
+   * False after a reboot during the hand-over: the service then starts as usual, after its data.
+   */
+  private boolean hasItsData(Layer.Service service) {
+    return data(service).allMatch(it -> node.facts().mounts().at(it.mount()).isPresent());
+  }
+
+  private Stream<Layer.FileSystem> data(Layer.Service service) {
+    return context.cluster().mobility(service).resource().stream()
+        .flatMap(resource -> context.cluster().movingWith(resource).stream())
+        .flatMap(layer -> layer instanceof Layer.FileSystem it ? Stream.of(it) : Stream.of());
   }
 }

@@ -125,6 +125,7 @@ public record ReleasePlanner(Context context) {
                 script("restore.sh")
                     .with("header", ManagedFile.HEADER.strip())
                     .withShell("files", KeptConfiguration.FILES)
+                    .withShell("resources", resources())
                     .withShell("retired", KeptConfiguration.RETIRED)
                     .text()),
             Command.put(ManagedFile.without(LvmPaths.LOCAL, LvmConfig.BLOCK)),
@@ -151,7 +152,7 @@ public record ReleasePlanner(Context context) {
   private static Step.Builder resume(FormerNode node, int members) {
     return Step.node("release", "resume", node.name())
         .says(
-            "End maintenance mode, unless Pacemaker would stop a resource",
+            "End maintenance mode, unless Pacemaker would stop or start a resource",
             "the former constraints may move resources back")
         .effect(Effect.DISRUPTIVE)
         .runs(

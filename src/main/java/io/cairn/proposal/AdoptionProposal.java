@@ -6,11 +6,13 @@ import io.cairn.proposal.foreign.DrbdConf;
 import io.cairn.proposal.foreign.ForeignCib;
 import io.cairn.proposal.foreign.ForeignCluster;
 import io.cairn.proposal.foreign.ForeignServer;
+import io.cairn.proposal.foreign.GuestDisk;
 import io.cairn.proposal.foreign.ManagedResource;
 import io.cairn.proposal.foreign.ResourceGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The cluster file that describes running servers. */
 public final class AdoptionProposal {
@@ -39,11 +41,10 @@ public final class AdoptionProposal {
       List<DrbdConf.Resource> own =
           unmanaged.stream().filter(it -> group.manages(it.name())).toList();
       unmanaged.removeAll(own);
-      stacks.add(withPrimary(group, own), own);
+      stacks.add(asRunning(group, own), own);
     }
     unmanaged.forEach(
-        resource ->
-            stacks.add(withPrimary(byHand(resource), List.of(resource)), List.of(resource)));
+        resource -> stacks.add(asRunning(byHand(resource), List.of(resource)), List.of(resource)));
     FenceDevices fencing =
         new FenceDevices(cluster.cib().map(ForeignCib::primitives).orElse(List.of()));
     cluster.servers().forEach(server -> addNode(server, surroundings, fencing));
@@ -83,14 +84,29 @@ public final class AdoptionProposal {
         resource.name() + " is promoted by hand");
   }
 
-  /** Without a preferred node, the resources stay where they are. */
-  private ResourceGroup withPrimary(ResourceGroup group, List<DrbdConf.Resource> resources) {
+  /** The group with its running containers; without a preferred node it stays where it is. */
+  private ResourceGroup asRunning(ResourceGroup group, List<DrbdConf.Resource> resources) {
     Optional<String> primary =
         resources.stream()
             .flatMap(it -> cluster.primary(it).stream())
             .map(server -> server.name().text())
             .findFirst();
-    return new ResourceGroup(group.node().or(() -> primary), group.resources(), group.source());
+    Stream<ManagedResource.Service> containers =
+        resources.stream()
+            .flatMap(resource -> cluster.guestsOn(resource).stream())
+            .filter(GuestDisk::isRunning)
+            .flatMap(disk -> disk.service().stream());
+    List<String> managed =
+        group.all(ManagedResource.Service.class).stream()
+            .map(ManagedResource.Service::name)
+            .toList();
+    return new ResourceGroup(
+        group.node().or(() -> primary),
+        Stream.concat(
+                group.resources().stream(),
+                containers.filter(it -> !managed.contains(it.name())).distinct())
+            .toList(),
+        group.source());
   }
 
   private void addNode(
@@ -118,16 +134,19 @@ public final class AdoptionProposal {
     if (cluster.cib().isEmpty()) {
       cluster.heartbeat().ifPresent(files -> HeartbeatProposal.leaveDirectives(files, draft));
     }
+    for (DrbdConf.Resource resource : drbd.resources().values()) {
+      List<GuestDisk> guests = cluster.guestsOn(resource);
+      List<String> declared =
+          guests.stream()
+              .filter(disk -> disk.isRunning() && disk.service().isPresent())
+              .map(GuestDisk::title)
+              .toList();
+      guests.stream()
+          .map(GuestDisk::title)
+          .filter(title -> !declared.contains(title))
+          .forEach(title -> draft.leave(title + ", on DRBD resource " + resource.name()));
+    }
     for (ForeignServer server : cluster.servers()) {
-      for (ForeignServer.GuestDisk disk : server.guestDisks()) {
-        cluster
-            .resourceHolding(disk.path())
-            .ifPresent(
-                resource ->
-                    draft.leave(
-                        "%s %s, on DRBD resource %s"
-                            .formatted(disk.kind(), disk.guest(), resource.name())));
-      }
       if (server.corosync().contains("device {")) {
         draft.leave("the quorum device in corosync.conf (declare its server as witness:)");
       }

@@ -68,7 +68,7 @@ final class FileDraft {
   ProposedFile file(String command, String cluster, String failover) {
     return new ProposedFile(
         """
-        # Written by `%s`. `cairn lab up` builds a new cluster like this in lab VMs.
+        # Written by `%s`.
         cluster: %s
 
         nodes:

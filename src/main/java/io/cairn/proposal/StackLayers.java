@@ -217,7 +217,8 @@ record StackLayers(FileDraft draft, DrbdConf drbd, List<String> nodes, Surroundi
         group.source(),
         "type: service",
         over(over),
-        "unit: " + YamlScalars.text(service.name() + ".service"));
+        "unit: " + YamlScalars.text(service.name() + ".service"),
+        service.port().map(port -> "ready: " + port).orElse(""));
     return Optional.of(name);
   }
 

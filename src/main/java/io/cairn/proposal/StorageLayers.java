@@ -9,6 +9,7 @@ import io.cairn.proposal.foreign.ForeignCluster;
 import io.cairn.proposal.foreign.ForeignServer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -100,14 +101,20 @@ final class StorageLayers {
             .map(DrbdConf.Resource::name)
             .or(() -> volumeAt(server, path).flatMap(volume -> volume(server, volume)))
             .or(() -> device.flatMap(found -> array(server, found)))
-            .orElseGet(
-                () ->
-                    YamlScalars.text(
-                        device
-                            .flatMap(found -> ServerDisk.lastingName(found, blocks))
-                            .orElse(path)));
+            .orElseGet(() -> disk(server, path));
     namesByPath.put(server.name() + " " + path, name);
     return name;
+  }
+
+  private static String disk(ForeignServer server, String path) {
+    BlockDevices blocks = server.facts().blocks();
+    return YamlScalars.text(
+        blocks.behind(path).flatMap(found -> ServerDisk.lastingName(found, blocks)).orElse(path));
+  }
+
+  /** The devices below an existing volume group stay the administrator's. */
+  private String physicalVolume(ForeignServer server, String group, String path) {
+    return cluster.hasOtherUses(group) ? disk(server, path) : describe(server, path);
   }
 
   private Optional<String> array(ForeignServer server, BlockDevices.Device device) {
@@ -129,7 +136,11 @@ final class StorageLayers {
       return Optional.empty();
     }
     List<String> members =
-        device.parents().stream().map(member -> describe(server, member)).toList();
+        new ArrayList<>(device.parents().stream().map(member -> describe(server, member)).toList());
+    if (device.type().equals("raid1")) {
+      // a replaced disk is listed last, so the nodes would seem to differ
+      members.sort(Comparator.naturalOrder());
+    }
     return add(server, "md " + name, name, new Found(device.type(), members, List.of()));
   }
 
@@ -202,7 +213,8 @@ final class StorageLayers {
   }
 
   private String devices(ForeignServer server, Lv volume) {
-    return PerNodeValue.text(volume.devices().stream().map(pv -> describe(server, pv)).toList());
+    return PerNodeValue.text(
+        volume.devices().stream().map(pv -> physicalVolume(server, volume.group(), pv)).toList());
   }
 
   private Optional<String> group(ForeignServer server, String name) {
@@ -210,9 +222,10 @@ final class StorageLayers {
         server.lvm().physicalVolumes().found().stream()
             .flatMap(List::stream)
             .filter(pv -> pv.group().equals(Optional.of(name)))
-            .map(pv -> describe(server, pv.path()))
+            .map(pv -> physicalVolume(server, name, pv.path()))
             .toList();
-    return add(server, "vg " + name, name, new Found("vg", members, List.of()));
+    List<String> keys = cluster.hasOtherUses(name) ? List.of("existing: true") : List.of();
+    return add(server, "vg " + name, name, new Found("vg", members, keys));
   }
 
   /** A layer has the name of its object, so two objects of one name cannot both be described. */

@@ -2,5 +2,6 @@
 if [ ! -e @marker@ ]; then
   crm_resource --resource @resource@ --force-stop --force
   systemctl restart -- @unit@
+  @isRunning@
   : > @marker@
 fi

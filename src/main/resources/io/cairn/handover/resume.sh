@@ -16,7 +16,7 @@ while :; do
   said=$(crm_simulate --run --xml-file "$copy")
   # a fence device does not interrupt anything
   devices=$(sed -n '/<primitive .*class="stonith"/s/.* id="\([^"]*\)".*/ \1 /p' "$copy")
-  harm=$(printf '%s\n' "$said" | grep -E '^ *\* (Stop|Recover|Restart|Fence) ' | grep -v -F -e "${devices:-no device}" || true)
+  harm=$(printf '%s\n' "$said" | grep -E '^ *\* (Start|Stop|Recover|Restart|Fence) ' | grep -v -F -e "${devices:-no device}" || true)
   [ -n "$harm" ] || break
   tries=$((tries + 1))
   [ $tries -lt 4 ] || { printf 'Maintenance mode stays on, because Pacemaker would do this:\n%s\n' "$harm" >&2; exit 1; }

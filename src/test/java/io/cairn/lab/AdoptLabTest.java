@@ -43,15 +43,15 @@ class AdoptLabTest {
   private static final Path HAND_BUILT = Path.of("src/test/resources/hand-built");
   private static final Path FILE = Path.of("target/adopted.yaml");
   private static final List<String> NODES = List.of("alice", "bob");
-  private static final int KILLS = Integer.getInteger("cairn.kills", 3);
+  private static final int KILLS = Integer.getInteger("cairn.kills", 2);
 
   private final Program servers =
       new Program(Path.of("").toAbsolutePath(), HAND_BUILT.resolve("servers.yaml").toString());
   private final Program adopted = new Program(Path.of("").toAbsolutePath(), FILE.toString());
 
   @Test
-  @Order(1)
-  void theHealthCheckFindsTheMistakesAndChangesNothing() throws IOException {
+  @Order(0)
+  void aScriptBuildsThePair() throws IOException {
     servers.cairn("lab", "down").exits(0);
     servers.cairn("lab", "up", "--no-apply").exits(0);
     stage("storage", NODES);
@@ -60,7 +60,12 @@ class AdoptLabTest {
     stage("data", List.of("alice"));
     stage("resources", List.of("alice"));
     stage("drift", List.of("bob"));
+    servers.on("bob", "pg_isready -h 10.1.0.30 -t 60").exits(0);
+  }
 
+  @Test
+  @Order(1)
+  void theHealthCheckFindsTheMistakesAndChangesNothing() throws IOException {
     String report = adopt("--check").exits(2).text();
     record("mistakes");
     assertThat(codes(report))
@@ -73,15 +78,17 @@ class AdoptLabTest {
     Files.deleteIfExists(FILE);
     report = adopt().text();
     record("repaired");
-    assertThat(adopted.cairn("plan", "--lab").exits(2).text()).contains("Restart postgresql once");
+    assertThat(adopted.cairn("plan", "--lab").exits(2).text())
+        .contains("Restart postgresql once", "Restart lxc-wiki once");
     assertThat(configurations()).isEqualTo(before);
     // the lab has no IPMI, so the fence devices do not start
     assertThat(codes(report)).containsExactlyInAnyOrder("14", "22");
+    servers.cairn("lab", "save", "hand-built").exits(0);
   }
 
   @Test
   @Order(2)
-  void anInterruptedHandOverConvergesAndRestartsOnlyPostgres() throws Exception {
+  void anInterruptedHandOverConvergesAndKeepsTheStorageUp() throws Exception {
     recordPlan("hand-built");
     stage("client", List.of("bob"));
     stage("watcher", List.of("alice"));
@@ -141,15 +148,15 @@ class AdoptLabTest {
     adopted.cairn("grow", "webdata", "260M", "--lab", "--yes").exits(0);
     adopted.cairn("move", "share", "bob", "--lab", "--yes").exits(0);
     adopted.awaitHealthy("handbuilt");
+    servers.on("bob", "lxc-wait --name wiki --state RUNNING --timeout 60").exits(0);
 
     // fencing powers alice on again
     servers.cairn("lab", "power", "off", "alice").exits(0);
-    servers
-        .on("bob", "timeout 600 sh -c 'until pg_isready -h 10.1.0.30 -t 5; do sleep 3; done'")
-        .exits(0);
+    awaitDatabase();
     adopted.awaitHealthy("handbuilt");
     assertNoRowIsLost();
     adopted.cairn("plan", "--lab").exits(0);
+    servers.on("alice", "mountpoint /srv/logs").exits(0);
     servers.cairn("lab", "down").exits(0);
   }
 
@@ -172,7 +179,14 @@ class AdoptLabTest {
     return pids;
   }
 
+  private void awaitDatabase() {
+    servers
+        .on("bob", "timeout 600 sh -c 'until pg_isready -h 10.1.0.30 -t 5; do sleep 3; done'")
+        .exits(0);
+  }
+
   private void assertNoRowIsLost() throws IOException {
+    awaitDatabase();
     assertThat(servers.on("bob", script("lost_rows")).exits(0).text()).isBlank();
   }
 

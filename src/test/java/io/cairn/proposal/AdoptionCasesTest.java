@@ -73,8 +73,10 @@ class AdoptionCasesTest {
         });
   }
 
+  /** Without those about the fence devices, which had no BMC to reach. */
   private static List<String> warnings(ForeignCluster cluster) {
     return Audit.of(cluster).stream()
+        .filter(finding -> !finding.place().startsWith("Pacemaker, fence-"))
         .filter(finding -> finding.severity() != Finding.Severity.NOTE)
         .map(Finding::code)
         .distinct()
@@ -136,6 +138,23 @@ class AdoptionCasesTest {
         .containsExactly("ADOPT-11");
   }
 
+  @Test
+  void findsFailuresInPacemakersStatus() throws IOException {
+    Map<String, String> changes =
+        Map.of(
+            "failed=\"false\"", "failed=\"true\"",
+            "active=\"true\"", "active=\"false\"",
+            "online=\"true\"", "online=\"false\"",
+            "standby=\"false\"", "standby=\"true\"",
+            "<resource_history id=\"DB\"", "<resource_history id=\"DB\" fail-count=\"INFINITY\"");
+    assertThat(warnings(recorded("repaired"))).isEmpty();
+    for (Map.Entry<String, String> change : changes.entrySet()) {
+      assertThat(warnings(with("adopt:status", change.getKey(), change.getValue())))
+          .as(change.getValue())
+          .containsExactly("ADOPT-22");
+    }
+  }
+
   /** Lines of a reply dropped, repeated and cut off. */
   @Test
   void damagedRepliesNeverThrow() throws IOException {
@@ -143,6 +162,7 @@ class AdoptionCasesTest {
         List.of(
             "adopt:drbd",
             "adopt:cib",
+            "adopt:status",
             "adopt:fstab",
             "adopt:guests",
             "adopt:arrays",

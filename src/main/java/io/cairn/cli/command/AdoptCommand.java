@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class AdoptCommand implements Callable<Integer> {
   private static final String NOT_CHECKED =
-      "\nNot checked: whether services and fence devices work. With Pacemaker, see: crm_mon -1\n";
+      "\nNot checked: whether a failover works. Only a test shows that.\n";
 
   @Mixin private ClusterOptions cluster = new ClusterOptions();
 

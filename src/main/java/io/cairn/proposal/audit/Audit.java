@@ -29,6 +29,10 @@ public final class Audit {
     }
     cluster.cib().ifPresent(cib -> findings.addAll(new PacemakerAudit(cib, cluster).findings()));
     for (ForeignServer server : cluster.servers()) {
+      server
+          .pacemakerStatus()
+          .filter(_ -> server.cib().isPresent())
+          .ifPresent(status -> findings.addAll(new PacemakerStatusAudit(status).findings()));
       findings.addAll(new LvmAudit(server, cluster).findings());
       server
           .heartbeatFiles()

@@ -151,7 +151,7 @@ record ServerAudit(ForeignCluster cluster) {
         .map(
             disk ->
                 Finding.warning(Code.ADOPT_STARTS_AT_BOOT)
-                    .at(Location.on(server.name(), disk.kind() + " " + disk.guest()))
+                    .at(Location.on(server.name(), disk.title()))
                     .saw("autostart, with its data on DRBD", "no autostart")
                     .because(
                         "Its storage is not available at boot, and the guest may be running on the other node.",

@@ -57,6 +57,13 @@ public record CibPrimitive(
         && (hosts.isEmpty() || List.of(hosts.split("[\\s,;:=]+")).contains(node));
   }
 
+  /** The port of PostgreSQL, with the default of the pgsql agent; empty for other agents. */
+  public Optional<Integer> port() {
+    return Optional.of(parameters.getOrDefault("pgport", "5432"))
+        .filter(port -> type.equals("pgsql") && port.matches("\\d{1,5}"))
+        .map(Integer::valueOf);
+  }
+
   /** The parameter names are those of the agents' meta-data (resource-agents, drbd-utils). */
   public ManagedResource resource() {
     String source = "Pacemaker: %s (%s:%s)".formatted(id, standard, type);
@@ -85,7 +92,7 @@ public record CibPrimitive(
       case String agent ->
           Optional.ofNullable(SERVICES.get(agent))
               .<ManagedResource>map(
-                  name -> new ManagedResource.Service(name, !parameters.isEmpty(), source))
+                  name -> new ManagedResource.Service(name, !parameters.isEmpty(), port(), source))
               .orElseGet(() -> new ManagedResource.Other(source));
     };
   }

@@ -2,6 +2,7 @@ package io.cairn.proposal.foreign;
 
 import io.cairn.engine.drbd.state.ProcDrbd;
 import io.cairn.engine.fact.BlockDevices;
+import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.Pv;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -118,6 +119,35 @@ public record ForeignCluster(List<ForeignServer> servers) {
                     .filter(mount -> (path + "/").startsWith(mount.directory() + "/"))
                     .flatMap(mount -> resourceBelow(mount.device()).stream())
                     .findFirst());
+  }
+
+  /** The guests' disks on that resource, as each server has them. */
+  public List<GuestDisk> guestsOn(DrbdConf.Resource resource) {
+    return servers.stream()
+        .flatMap(server -> server.guestDisks().stream())
+        .filter(disk -> resourceHolding(disk.path()).filter(resource::equals).isPresent())
+        .toList();
+  }
+
+  /** Whether a local volume group also has volumes that are not for DRBD, as the system's has. */
+  public boolean hasOtherUses(String group) {
+    return resourceBelowGroup(group).isEmpty()
+        && servers.stream()
+            .anyMatch(
+                server ->
+                    server.volumes(group).stream()
+                        .filter(volume -> !volume.type().equals("thin-pool"))
+                        .anyMatch(volume -> !isBackingDisk(server, volume)));
+  }
+
+  private boolean isBackingDisk(ForeignServer server, Lv volume) {
+    BlockDevices blocks = server.facts().blocks();
+    Optional<BlockDevices.Device> device =
+        blocks.behind("/dev/" + volume.group() + "/" + volume.name());
+    return device.isPresent()
+        && drbd().resources().values().stream()
+            .flatMap(resource -> Stream.ofNullable(resource.replicas().get(server.name().text())))
+            .anyMatch(replica -> blocks.behind(replica.disk()).equals(device));
   }
 
   /** The file systems on DRBD that any fstab lists or any server has mounted, by mount point. */

@@ -18,6 +18,7 @@ public final class ForeignProbes implements Engine {
   static final String DRBD = "adopt:drbd";
   static final String DRBD_DRIFT = "adopt:drbd-drift";
   static final String CIB = "adopt:cib";
+  static final String STATUS = "adopt:status";
   static final String HEARTBEAT = "adopt:heartbeat";
   static final String ARRAYS = "adopt:arrays";
   static final String UNITS = "adopt:units";
@@ -62,6 +63,13 @@ public final class ForeignProbes implements Engine {
       names=$(systemctl show --property=Names --value -- "$@") || exit 1
       printf '%s\\n' "$names" | tr ' ' '\\n' | sed '/^$/d'""";
 
+  // an agent may put anything into its exit reason
+  private static final String MONITOR =
+      """
+      systemctl --quiet is-active pacemaker.service || exit 3
+      status=$(timeout 20 crm_mon --one-shot --inactive --failcounts --output-as=xml) || exit 1
+      printf '%s\\n' "$status" | sed -E 's/ (exitreason|exit-reason|description)="[^"]*"//g; /<attribute /d'""";
+
   // corosync.conf(5) allows the key itself in totem.key
   private static final String COROSYNC_CONF =
       """
@@ -93,6 +101,7 @@ public final class ForeignProbes implements Engine {
             new Probe(DRBD, DUMP),
             new Probe(DRBD_DRIFT, DRIFT),
             new Probe(CIB, resource("cib-probe.sh")),
+            new Probe(STATUS, MONITOR),
             new Probe(HEARTBEAT, resource("heartbeat-probe.sh")),
             new Probe(ARRAYS, ARRAY_STATES),
             new Probe(UNITS, ENABLED),
@@ -109,6 +118,7 @@ public final class ForeignProbes implements Engine {
         new Probe(DRBD, DUMP),
         new Probe(CIB, resource("cib-probe.sh")),
         new Probe(HEARTBEAT, resource("heartbeat-probe.sh")),
+        new Probe(GUESTS, resource("guests-probe.sh")),
         new Probe(FSTAB, BLOCK_MOUNTS),
         new Probe(COROSYNC, COROSYNC_CONF));
   }

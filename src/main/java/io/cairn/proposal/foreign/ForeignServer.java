@@ -3,7 +3,9 @@ package io.cairn.proposal.foreign;
 import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.drbd.state.ProcDrbd;
 import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
+import io.cairn.engine.pacemaker.CibElement;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.net.SshTarget;
 import io.cairn.shell.Reply;
@@ -16,13 +18,6 @@ import java.util.stream.Stream;
 
 /** A server that Cairn did not set up, as {@link ForeignProbes} found it. */
 public record ForeignServer(SshTarget ssh, NodeFacts facts) {
-  /**
-   * One disk of a container or VM.
-   *
-   * @param kind {@code container} or {@code VM}
-   */
-  public record GuestDisk(String kind, String guest, boolean startsAtBoot, String path) {}
-
   public NodeName name() {
     return new NodeName(facts.system().hostName());
   }
@@ -61,6 +56,21 @@ public record ForeignServer(SshTarget ssh, NodeFacts facts) {
     return LvmFacts.of(facts);
   }
 
+  /** The visible volumes of that group, without snapshots that are not in use. */
+  public List<Lv> volumes(String group) {
+    return lvm().volumes().found().stream()
+        .flatMap(List::stream)
+        .filter(
+            volume -> volume.group().equals(group) && volume.visibility() == Lv.Visibility.VISIBLE)
+        // lvs(8): the sixth attribute is "o" while the volume is open
+        .filter(
+            volume ->
+                volume.origin().isEmpty()
+                    || volume.cache().isPresent()
+                    || volume.attributes().matches(".{5}o.*"))
+        .toList();
+  }
+
   /** The CIB; empty if it has no resources, as after the installation of the package. */
   public Optional<ForeignCib> cib() {
     return ForeignCib.parse(output(ForeignProbes.CIB).replaceFirst(".*\n", ""))
@@ -70,6 +80,11 @@ public record ForeignServer(SshTarget ssh, NodeFacts facts) {
   /** Whether Pacemaker answered; otherwise the CIB is the one that it stored last. */
   public boolean runsPacemaker() {
     return output(ForeignProbes.CIB).startsWith("live");
+  }
+
+  /** The output of crm_mon; empty unless Pacemaker runs. */
+  public Optional<CibElement> pacemakerStatus() {
+    return CibElement.parse(output(ForeignProbes.STATUS));
   }
 
   public boolean hasLvmDevicesFile() {
@@ -129,9 +144,7 @@ public record ForeignServer(SshTarget ssh, NodeFacts facts) {
   public List<GuestDisk> guestDisks() {
     return output(ForeignProbes.GUESTS)
         .lines()
-        .map(line -> line.split(" ", 4))
-        .filter(words -> words.length == 4)
-        .map(words -> new GuestDisk(words[0], words[1], words[2].equals("auto"), words[3]))
+        .flatMap(line -> GuestDisk.parse(line).stream())
         .toList();
   }
 

@@ -45,8 +45,14 @@ public sealed interface ManagedResource {
    *
    * @param name that of its init script or unit, without {@code .service}
    * @param hasSettings whether its agent has parameters, which the unit does not get
+   * @param port the TCP port on which its agent has checked it
    */
-  record Service(String name, boolean hasSettings, String source) implements ManagedResource {}
+  record Service(String name, boolean hasSettings, Optional<Integer> port, String source)
+      implements ManagedResource {
+    public Service(String name, boolean hasSettings, String source) {
+      this(name, hasSettings, Optional.empty(), source);
+    }
+  }
 
   /** A resource that no layer stands for. */
   record Other(String source) implements ManagedResource {}

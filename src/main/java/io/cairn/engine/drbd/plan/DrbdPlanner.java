@@ -77,7 +77,7 @@ public final class DrbdPlanner {
               upStep(
                   on,
                   "Switch the running resource to Cairn's settings and unit",
-                  "the resource was set up by hand")));
+                  "it was set up by hand; a disk that gets another path is reattached, and resynchronizes its recent writes")));
     } else if (!view.isBroughtUp(on)) {
       steps.add(
           upStep(

@@ -29,10 +29,14 @@ record ResourceAdoption(ResourceView view, Context context) {
             %1$s
             }
             is_connected() { ! grep -q '^ *%2$d: .* ro:[A-Za-z]*/Unknown' /proc/drbd; }
-            ! is_connected || in_sync
+            %4$s! is_connected || in_sync
             %3$s || { in_sync; %3$s; }
             ! is_connected || in_sync"""
-                .formatted(view.waits().sync().toShell(), view.slot().minor(), adjust));
+                .formatted(
+                    view.waits().sync().toShell(),
+                    view.slot().minor(),
+                    adjust,
+                    on.isPrimary() ? reconnect(on) : ""));
     view.seen().stream()
         .filter(peer -> rank(peer) < rank(on))
         .forEach(peer -> step.needs(DrbdPlanner.up(view.name(), peer.node())));
@@ -46,6 +50,26 @@ record ResourceAdoption(ResourceView view, Context context) {
         .runs(script, DrbdCommands.adoptUp(view.name()))
         .check(view.guards().isUp())
         .build();
+  }
+
+  /**
+   * A primary cannot detach without its peer (drbd_state.c, SS_NO_UP_TO_DATE_DISK), and the peer
+   * has the new secret by now: so {@code adjust} would fail before it connects.
+   */
+  private String reconnect(ResourceView.OnNode on) {
+    return """
+        is_connected || {
+        %s
+        %s
+        (%s) || { echo 'On %s: drbdadm connect %s. Then run apply again.' >&2; exit 1; }
+        }
+        """
+        .formatted(
+            DrbdCommands.disconnect(view.name()).toShell(),
+            DrbdCommands.connect(view.name()).toShell(),
+            view.waits().connection().toShell(),
+            view.peerOf(on.node()),
+            view.name());
   }
 
   private int rank(ResourceView.OnNode on) {
