@@ -66,7 +66,6 @@ public enum ProblemCode implements MessageCode {
   ADDRESS_ALONE("FILE-49", MEANING, "Address without a network"),
   NICS_OF_OTHERS("FILE-110", MEANING, "Interfaces do not match the network's nodes"),
   NOT_IN_NETWORK("FILE-111", MEANING, "Node needs a network that it does not have"),
-  STACKED_NICS("FILE-112", MEANING, "Stacked resource on NICs with different names"),
   MTU_OF_SHARED_NIC("FILE-113", MEANING, "MTU on a NIC that two networks share"),
 
   MOUNT_TWICE("FILE-50", MEANING, "Duplicate mount point"),

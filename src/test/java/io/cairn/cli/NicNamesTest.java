@@ -22,7 +22,13 @@ class NicNamesTest {
   private static final Path CASES = Path.of("src/test/resources/cases/plan");
 
   @ParameterizedTest
-  @CsvSource({"erp/fresh, 1", "automatic/new, 1", "trio/fresh, 2", "netplan/fresh, 0"})
+  @CsvSource({
+    "erp/fresh, 1",
+    "automatic/new, 1",
+    "trio/fresh, 1",
+    "trio/fresh, 2",
+    "netplan/fresh, 0"
+  })
   void eachNodeGetsTheSameStepsWithItsOwnNames(String name, int index, @TempDir Path folder)
       throws IOException {
     Context before = PlanCasesTest.context(CASES.resolve(name));

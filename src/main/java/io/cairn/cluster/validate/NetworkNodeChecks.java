@@ -4,8 +4,6 @@ import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.DraftNetwork;
 import io.cairn.cluster.grammar.DraftStack;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
-import io.cairn.cluster.grammar.StackedResourceExpansion;
-import io.cairn.cluster.grammar.StackedResourceSyntax;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.SourceSpan;
 import io.cairn.cluster.yaml.Value;
@@ -15,7 +13,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** The checks of networks that name their nodes: every node that needs one must have it. */
 record NetworkNodeChecks(Draft draft, DraftStack stack, Problems problems) {
@@ -83,8 +80,8 @@ record NetworkNodeChecks(Draft draft, DraftStack stack, Problems problems) {
   private void layer(String name, String network) {
     Value.Fields layer = draft.layer(name);
     List<String> nodes = stack.nodesOf(name).orElse(List.of());
+    // a DRBD resource uses its nodes' own addresses, which are checked above
     if (Draft.type(layer).offers() == ProvidedKind.REPLICA) {
-      stacked(name, nodes, network);
       return;
     }
     List<String> without = without(network, nodes);
@@ -99,45 +96,6 @@ record NetworkNodeChecks(Draft draft, DraftStack stack, Problems problems) {
                     word.at(),
                     "'" + name + "' can run there, and needs that network.",
                     ""));
-  }
-
-  /** The pair's floating IP is put on {@code Network.device}, the NIC of the first node. */
-  private void stacked(String name, List<String> nodes, String networkName) {
-    Value.Fields layer = draft.layer(name);
-    DraftNetwork network = network(networkName);
-    Optional<Value.Word> address =
-        layer
-            .word("address")
-            .filter(word -> Draft.address(word).filter(ip -> isIn(networkName, ip)).isPresent());
-    if (address.isEmpty()
-        || nodes.size() != StackedResourceExpansion.NODES
-        || !network.fields().omits("bridge")) {
-      return;
-    }
-    List<String> pair =
-        StackedResourceSyntax.of(draft, layer)
-            .map(StackedResourceSyntax::near)
-            .orElse(nodes.subList(0, 2));
-    List<String> compared =
-        Stream.concat(draft.nodes().keySet().stream().filter(network::isOn).limit(1), pair.stream())
-            .distinct()
-            .toList();
-    List<String> nics =
-        compared.stream()
-            .flatMap(node -> network.nic(node).stream())
-            .map(Value.Word::text)
-            .distinct()
-            .toList();
-    if (nics.size() > 1) {
-      problems.add(
-          problems
-              .at(ProblemCode.STACKED_NICS, address.get().at())
-              .saw(
-                  "'%s' in '%s' over %s".formatted(name, networkName, String.join(" and ", nics)),
-                  "the same interface name on " + String.join(", ", compared))
-              .because("The floating IP of a stacked resource is bound to one interface name.")
-              .correct("bridge: br1, or another name, for '" + networkName + "'"));
-    }
   }
 
   /**

@@ -28,7 +28,7 @@ public final class DrbdUnits {
     Optional<LayerName> lower = lower(resource, node, cluster);
     return List.of(
         lower
-            .map(below -> upOverPair(resource, below, cluster))
+            .map(below -> upOverPair(resource, below, node, cluster))
             .orElseGet(() -> up(resource, node, cluster)),
         boot(
             resource.name(),
@@ -100,11 +100,12 @@ public final class DrbdUnits {
 
   // The floating IP exists exactly while the DR node may reach the resource here. The DR node
   // learns the new MAC address from the ARP request for its own (RFC 826, "Packet Reception").
-  private static ManagedFile upOverPair(Layer.Drbd resource, LayerName lower, Cluster cluster) {
+  private static ManagedFile upOverPair(
+      Layer.Drbd resource, LayerName lower, NodeName node, Cluster cluster) {
     ReplicationLink link = new ReplicationLink(cluster, resource);
     Network network = link.network().orElseThrow();
     NodeName far = DeclaredResources.drNode(resource, lower, cluster);
-    InterfaceName device = network.bridge().orElse(network.device());
+    InterfaceName device = network.carrierOn(node);
     return unit(
         DrbdPaths.upUnit(resource.name()),
         Script.of(
@@ -132,7 +133,7 @@ public final class DrbdUnits {
                 .withShell("lower", lower)
                 .withShell("lowerPrimaryUnit", DrbdPaths.primaryUnit(lower))
                 .withShell("lowerTarget", DrbdPaths.target(lower))
-                .withShell("floatingIp", ReplicationLink.stackedAddress(resource, cluster))
+                .withShell("floatingIp", ReplicationLink.stackedAddress(resource, node, cluster))
                 .withShell("drAddress", link.address(far).orElseThrow())
                 .withShell("interface", device)
                 .withShell("sourceAddress", resource.pair().orElseThrow().address())

@@ -41,7 +41,7 @@ record StackedAddress(ResourceView view, Context context) {
       commands.add(
           Command.script(
               "ip address replace "
-                  + ReplicationLink.stackedAddress(view.declared(), context.cluster())));
+                  + ReplicationLink.stackedAddress(view.declared(), on.node(), context.cluster())));
     }
     commands.add(DrbdCommands.adjust(view.name()));
     former(on).map(StackedAddress::remove).ifPresent(commands::add);

@@ -55,12 +55,12 @@ public record ReplicationLink(Cluster cluster, Layer.Drbd resource) {
   }
 
   /** The floating IP as arguments for ip-address(8): {@code 10.1.1.30/24 dev eth1}. */
-  public static String stackedAddress(Layer.Drbd resource, Cluster cluster) {
+  public static String stackedAddress(Layer.Drbd resource, NodeName node, Cluster cluster) {
     Network network = new ReplicationLink(cluster, resource).network().orElseThrow();
     return resource.pair().orElseThrow().address()
         + "/"
         + network.subnet().prefix()
         + " dev "
-        + network.bridge().orElse(network.device());
+        + network.carrierOn(node);
   }
 }

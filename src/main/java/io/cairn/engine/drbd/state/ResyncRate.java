@@ -5,6 +5,7 @@ import io.cairn.engine.fact.BlockDevices.Medium;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.DrbdOptions;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Network;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.unit.Size;
 import java.util.List;
@@ -118,14 +119,21 @@ public record ResyncRate(long kibibytes, long reserved, String why) {
         link.network().stream()
             .flatMap(
                 network ->
-                    facts(resource, context)
-                        .flatMap(facts -> facts.linkMegabits(network.device()).stream()))
+                    context.cluster().nodesOf(resource).stream()
+                        .filter(network::isOn)
+                        .flatMap(node -> megabits(network, node, context).stream()))
             .min(Integer::compare);
     int megabits = measured.orElse(ASSUMED_MEGABITS);
     // the kernel reports units of 10^6 bits, DRBD uses 2^20 bytes
     return new Bound(
         new Size(megabits * 1_000_000L / 8),
         "the link of " + megabits + " Mbit/s" + (measured.isPresent() ? "" : " (assumed)"));
+  }
+
+  private static Optional<Integer> megabits(Network network, NodeName node, Context context) {
+    return context
+        .facts(node)
+        .flatMap(facts -> new DrbdFacts(facts).linkMegabits(network.deviceOn(node)));
   }
 
   private static Bound disk(Layer.Drbd resource, NodeName node, NodeFacts facts, Context context) {
