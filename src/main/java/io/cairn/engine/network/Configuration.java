@@ -35,6 +35,13 @@ sealed interface Configuration permits Ifupdown, Netplan, Networkd {
   /** The change for a network that is not as declared. */
   Decision change(Decider asked, Link device);
 
+  /**
+   * Whether the change reconfigures that interface, which removes the addresses that no file has.
+   */
+  default boolean reconfigures(NodeChange change, String device) {
+    return change.up().contains(device) || change.down().contains(device);
+  }
+
   /** Shell that runs before the new files of a change are written. */
   String before(NodeChange change);
 

@@ -3,10 +3,8 @@ package io.cairn.engine.network;
 import io.cairn.engine.step.Effect;
 import io.cairn.graph.net.InterfaceName;
 import io.cairn.graph.net.IpAddress;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 
 /** The comparison of one declared network with the state of one node. */
 final class Decider {
@@ -70,14 +68,16 @@ final class Decider {
    * @param down the interfaces to take down first
    */
   Decision renewed(Configuration after, Link device, List<String> down) {
-    return change(
-        after,
-        down,
-        isInUse(device) ? Effect.DISRUPTIVE : Effect.SAFE,
+    String why =
         fits()
             ? "the declared MTU is not in the configuration"
             : "the current state differs from the cluster file: "
-                + NetworkRefusals.shown(facts, wanted));
+                + NetworkRefusals.shown(facts, wanted);
+    // an adjustment is disruptive too: many drivers restart the NIC for a new MTU
+    Effect effect = isInUse(device) ? Effect.DISRUPTIVE : Effect.SAFE;
+    return isConnected()
+        ? new Decision.Change(wanted, after, List.of(), List.of(), List.of(), mtus(), effect, why)
+        : change(after, down, effect, why);
   }
 
   /** The interface's configuration moves to its bridge. */
@@ -90,11 +90,16 @@ final class Decider {
   }
 
   private Decision change(Configuration after, List<String> down, Effect effect, String why) {
-    return new Decision.Change(wanted, after, down, ups(), made(), formerMtus(), effect, why);
+    return new Decision.Change(wanted, after, down, ups(), made(), mtus(), effect, why);
   }
 
   /** Whether address, bridge, MTU and default route are as declared, whoever configured them. */
   boolean fits() {
+    return isConnected() && mtus().isEmpty();
+  }
+
+  /** As {@link #fits}, with any MTU. */
+  boolean isConnected() {
     Optional<Link> carrier = facts.link(wanted.carrier().text());
     boolean addressed =
         wanted.address().isEmpty()
@@ -109,17 +114,14 @@ final class Decider {
                     .filter(link -> link.master().equals(wanted.bridge().map(InterfaceName::text)))
                     .isPresent());
     boolean up = carrier.filter(link -> link.state() == Link.State.UP).isPresent();
-    return addressed && bridged && up && isRouted() && formerMtus().isEmpty();
+    return addressed && bridged && up && isRouted();
   }
 
-  /** The existing interfaces whose MTU is not the declared one, each with its current MTU. */
-  private SequencedMap<String, Integer> formerMtus() {
-    SequencedMap<String, Integer> mtus = new LinkedHashMap<>();
-    wanted.interfaces().stream()
+  private List<Adjustment> mtus() {
+    return wanted.interfaces().stream()
         .flatMap(name -> facts.link(name).stream())
-        .filter(link -> wanted.mtu().filter(mtu -> mtu != link.mtu()).isPresent())
-        .forEach(link -> mtus.put(link.name(), link.mtu()));
-    return mtus;
+        .flatMap(link -> Adjustment.mtu(link, wanted.mtu()).stream())
+        .toList();
   }
 
   // a default route over another interface is the administrator's choice, and is kept

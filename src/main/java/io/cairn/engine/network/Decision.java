@@ -2,10 +2,7 @@ package io.cairn.engine.network;
 
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.step.Effect;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SequencedMap;
 
 /** The decision about one network on one node. */
 sealed interface Decision {
@@ -24,7 +21,7 @@ sealed interface Decision {
    * @param down the interfaces to take down first, with their current configuration
    * @param up the interfaces to bring up afterwards
    * @param made the new bridges
-   * @param formerMtus the MTU to restore at a rollback, by interface
+   * @param adjustments the changes of existing interfaces, lower ones first
    * @param why the observation that requires the change
    */
   record Change(
@@ -33,7 +30,7 @@ sealed interface Decision {
       List<String> down,
       List<String> up,
       List<String> made,
-      SequencedMap<String, Integer> formerMtus,
+      List<Adjustment> adjustments,
       Effect effect,
       String why)
       implements Decision {
@@ -41,7 +38,7 @@ sealed interface Decision {
       down = List.copyOf(down);
       up = List.copyOf(up);
       made = List.copyOf(made);
-      formerMtus = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(formerMtus));
+      adjustments = List.copyOf(adjustments);
     }
   }
 

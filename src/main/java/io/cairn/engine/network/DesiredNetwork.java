@@ -21,8 +21,6 @@ import java.util.stream.Stream;
  * @param address the node's own address in it; empty if only its containers have one
  * @param peers the other nodes' addresses in it, and the gateway: the hosts that may be pinged
  * @param mtu of both the NIC and the bridge
- * @param previous the address of the nearest earlier node, whose network is changed before this
- *     one's
  */
 record DesiredNetwork(
     NetworkName network,
@@ -31,8 +29,7 @@ record DesiredNetwork(
     Optional<Subnet> address,
     Optional<IpAddress> gateway,
     List<IpAddress> peers,
-    Optional<Integer> mtu,
-    Optional<IpAddress> previous) {
+    Optional<Integer> mtu) {
   DesiredNetwork {
     peers = List.copyOf(peers);
   }
@@ -138,15 +135,6 @@ record DesiredNetwork(
         network.addressOf(node).map(own -> new Subnet(own, network.subnet().prefix())),
         network.gateway(),
         peers,
-        network.mtu(),
-        network.mtu().flatMap(_ -> previous(Members.of(cluster, network), node)));
-  }
-
-  private static Optional<IpAddress> previous(Members members, Node node) {
-    return members.addresses().entrySet().stream()
-        .takeWhile(other -> !other.getKey().equals(node.name()))
-        .map(Map.Entry::getValue)
-        .reduce((_, later) -> later)
-        .filter(_ -> members.addresses().containsKey(node.name()));
+        network.mtu());
   }
 }

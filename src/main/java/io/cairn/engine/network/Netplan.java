@@ -204,6 +204,13 @@ record Netplan(SequencedMap<String, String> files) implements Configuration {
     return new NetplanDecider(asked, this).change(device);
   }
 
+  // the generator writes the files of all interfaces again, and networkd compares only their times
+  // and inodes (systemd 252, networkd-network.c, network_reload)
+  @Override
+  public boolean reconfigures(NodeChange change, String device) {
+    return !change.up().isEmpty() && names(device);
+  }
+
   @Override
   public String before(NodeChange change) {
     return "";

@@ -11,10 +11,14 @@ import io.cairn.engine.fact.Probe;
 import io.cairn.engine.fact.Seen;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.net.IpAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The engine for the declared networks on every node: interface, bridge, default route; owns no
@@ -39,11 +43,13 @@ public final class NetworkEngine implements Engine {
   @Override
   public List<Step> plan(Context context) {
     List<Step> steps = new ArrayList<>();
-    Optional<NodeName> before = Optional.empty();
-    for (NodeVerdict verdict : verdicts(context)) {
-      steps.addAll(new NetworkPlanner(verdict).plan(before));
+    List<NodeVerdict> verdicts = verdicts(context);
+    Set<IpAddress> floatingIps = floatingIps(context.cluster());
+    List<NodeName> before = new ArrayList<>();
+    for (NodeVerdict verdict : verdicts) {
+      steps.addAll(new NetworkPlanner(verdict, new PeerTest(verdicts), floatingIps).plan(before));
       if (!verdict.changes().isEmpty()) {
-        before = Optional.of(verdict.node());
+        before.add(verdict.node());
       }
     }
     return List.copyOf(steps);
@@ -64,6 +70,18 @@ public final class NetworkEngine implements Engine {
     }
     verdicts(context).forEach(verdict -> findings.addAll(verdict.findings()));
     return List.copyOf(findings);
+  }
+
+  private static Set<IpAddress> floatingIps(Cluster cluster) {
+    return cluster.layers().values().stream()
+        .flatMap(
+            layer ->
+                switch (layer) {
+                  case Layer.Address ip -> Stream.of(ip.address().address());
+                  case Layer.Drbd drbd -> drbd.pair().map(pair -> pair.address()).stream();
+                  case Layer _ -> Stream.empty();
+                })
+        .collect(Collectors.toSet());
   }
 
   private static List<NodeVerdict> verdicts(Context context) {

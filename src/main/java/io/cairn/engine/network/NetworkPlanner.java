@@ -2,6 +2,7 @@ package io.cairn.engine.network;
 
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
@@ -9,11 +10,13 @@ import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.net.IpAddress;
+import io.cairn.graph.net.Subnet;
 import io.cairn.shell.Script;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The steps of one node: change and confirm, or only write, or only confirm. */
 final class NetworkPlanner {
@@ -23,8 +26,12 @@ final class NetworkPlanner {
 
   private final NodeVerdict verdict;
   private final NodeName node;
+  private final PeerTest peers;
+  private final Set<IpAddress> floatingIps;
 
-  NetworkPlanner(NodeVerdict verdict) {
+  NetworkPlanner(NodeVerdict verdict, PeerTest peers, Set<IpAddress> floatingIps) {
+    this.peers = peers;
+    this.floatingIps = floatingIps;
     this.verdict = verdict;
     this.node = verdict.node();
   }
@@ -32,10 +39,10 @@ final class NetworkPlanner {
   /**
    * The node's steps.
    *
-   * @param before the node whose network must be confirmed before this one's is touched, so that a
-   *     wrong file cuts off one node at most
+   * @param before the nodes whose networks must be confirmed before this one's is touched, so that
+   *     a wrong file cuts off one node at most
    */
-  List<Step> plan(Optional<NodeName> before) {
+  List<Step> plan(List<NodeName> before) {
     List<String> tooSlow = FailedServices.tooSlow(verdict.facts());
     Condition network = Condition.node("network", node);
     if (verdict.isChanged()) {
@@ -46,7 +53,7 @@ final class NetworkPlanner {
       }
       List<Step> steps = new ArrayList<>();
       steps.add(change(change, before));
-      steps.add(confirm(verdict.changes().stream().map(Decision.Change::wanted).toList()));
+      steps.add(confirm(verdict.changes().stream().map(Decision.Change::wanted).toList(), before));
       if (!tooSlow.isEmpty()) {
         steps.add(FailedServices.start(node, tooSlow).needs(network).build());
       }
@@ -59,7 +66,7 @@ final class NetworkPlanner {
     if (verdict.facts().pending() == NetworkFacts.Pending.CONFIRMATION) {
       // interrupted between change and confirmation: this survey could log in, so the next login
       // will too
-      steps.add(confirm(verdict.wanted()));
+      steps.add(confirm(verdict.wanted(), List.of()));
     }
     if (verdict.configured().isPresent() && verdict.written().isPresent()) {
       List<ManagedFile> files =
@@ -71,22 +78,25 @@ final class NetworkPlanner {
     return steps;
   }
 
-  private Step change(NodeChange change, Optional<NodeName> before) {
+  private Step change(NodeChange change, List<NodeName> before) {
     String what =
         change.parts().stream()
             .map(part -> part.wanted().shown())
             .collect(Collectors.joining(", "));
+    List<String> removed = removedFloatingIps(change);
+    boolean isNew = change.down().isEmpty() && !change.up().isEmpty();
     Step.Builder step =
         Step.node("network", "change", node)
-            .mark(change.down().isEmpty() ? PlanSymbol.CREATE : PlanSymbol.CHANGE)
-            .effect(change.effect())
+            .mark(isNew ? PlanSymbol.CREATE : PlanSymbol.CHANGE)
+            .effect(removed.isEmpty() ? change.effect() : Effect.DISRUPTIVE)
             .says(
                 "Bring up "
                     + what
                     + "; roll back after "
                     + NetworkRollback.SECONDS
                     + " s unless confirmed",
-                change.parts().stream().map(Decision.Change::why).collect(Collectors.joining("; ")))
+                Stream.concat(change.parts().stream().map(Decision.Change::why), removed.stream())
+                    .collect(Collectors.joining("; ")))
             .guard(
                 Guard.that(
                     "no other change is awaiting confirmation",
@@ -99,11 +109,22 @@ final class NetworkPlanner {
     for (ManagedFile file : change.files()) {
       step.guard(unchanged(file.path()));
     }
-    before.ifPresent(other -> step.needs(Condition.node("network", other)));
+    if (!before.isEmpty()) {
+      step.needs(Condition.node("network", before.getLast()));
+    }
     return step.runs(commands(change))
         .needs(Condition.node("packages", node))
         .provides(changed())
         .build();
+  }
+
+  private List<String> removedFloatingIps(NodeChange change) {
+    return verdict.facts().links().stream()
+        .filter(link -> change.configuration().reconfigures(change, link.name()))
+        .flatMap(link -> link.addresses().stream().map(Subnet::address))
+        .filter(floatingIps::contains)
+        .map(ip -> "this removes floating IP " + ip + " until it is started again")
+        .toList();
   }
 
   private Condition changed() {
@@ -182,7 +203,7 @@ final class NetworkPlanner {
         .text();
   }
 
-  private Step confirm(List<DesiredNetwork> wanted) {
+  private Step confirm(List<DesiredNetwork> wanted, List<NodeName> before) {
     Step.Builder step =
         Step.node("network", "confirm", node)
             .mark(PlanSymbol.CHANGE)
@@ -198,7 +219,7 @@ final class NetworkPlanner {
                     "[ \"$(cat " + NetworkRollback.RESULT + ")\" = 'done' ]"));
     for (DesiredNetwork one : wanted) {
       step.guard(isThere(one));
-      carriesFullPackets(one).ifPresent(step::guard);
+      peers.guard(node, one, before).ifPresent(step::guard);
     }
     return step.guard(answersAgain())
         .runs(
@@ -218,29 +239,6 @@ final class NetworkPlanner {
 
   private static Guard isThere(DesiredNetwork wanted) {
     return Guard.that(wanted.shown() + " is configured", String.join("\n", wanted.tests()));
-  }
-
-  /**
-   * A switch without jumbo frames passes a small ping, and stalls replication. Later nodes may
-   * still have the former MTU, so only an earlier one is asked. ping(8) adds 8 bytes of ICMP header
-   * to the size, and {@code -M do} forbids fragments.
-   */
-  private static Optional<Guard> carriesFullPackets(DesiredNetwork wanted) {
-    return wanted
-        .previous()
-        .flatMap(
-            peer ->
-                wanted
-                    .mtu()
-                    .map(
-                        mtu ->
-                            Guard.that(
-                                "packets of %d bytes reach %s, if small ones do"
-                                    .formatted(mtu, peer),
-                                """
-            ! ping -q -c 1 -w 5 %1$s > /dev/null 2>&1 ||
-              ping -q -c 1 -w 5 -M 'do' -s %2$d %1$s > /dev/null"""
-                                    .formatted(peer, mtu - 8 - (peer.isIpv4() ? 20 : 40)))));
   }
 
   private static Guard answersAgain() {

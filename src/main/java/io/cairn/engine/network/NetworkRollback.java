@@ -116,19 +116,11 @@ final class NetworkRollback {
                 .withShell("seconds", SECONDS)
                 .withShell("timer", TIMER)
                 .withShell("changeUnit", CHANGE)
-                .withShell("takeDown", change.configuration().takeDown(change) + formerMtus(change))
-                .withShell("bringUp", change.configuration().bringBack(change))
+                .withShell("takeDown", change.takeDown())
+                .withShell("bringUp", change.bringBack())
                 .withShell("atBoot", change.configuration().atBoot())
                 .text())
         .withMode("0700");
-  }
-
-  /** An MTU stays in effect when the file that set it is gone. */
-  private static String formerMtus(NodeChange change) {
-    return change.parts().stream()
-        .flatMap(part -> part.formerMtus().entrySet().stream())
-        .map(link -> "\n  ip link set dev %s mtu %d".formatted(link.getKey(), link.getValue()))
-        .collect(Collectors.joining());
   }
 
   static String kept(String path) {

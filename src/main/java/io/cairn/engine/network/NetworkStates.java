@@ -14,8 +14,7 @@ final class NetworkStates {
   static List<NodeState> of(NodeVerdict verdict) {
     List<NodeState> states = new ArrayList<>();
     for (DesiredNetwork wanted : verdict.wanted()) {
-      boolean fits =
-          new Decider(wanted, verdict.facts(), new NetworkRefusals(verdict.node(), wanted)).fits();
+      Decider decider = verdict.decider(wanted);
       List<Finding> findings =
           verdict.findings().stream()
               .filter(
@@ -26,8 +25,8 @@ final class NetworkStates {
           new NodeState(
               verdict.node(),
               "network " + wanted.network(),
-              health(fits, verdict.facts().pending()),
-              fits
+              health(decider),
+              decider.fits()
                   ? wanted.shown() + speed(wanted, verdict.facts())
                   : NetworkRefusals.shown(verdict.facts(), wanted),
               findings));
@@ -36,11 +35,14 @@ final class NetworkStates {
     return states;
   }
 
-  private static Health health(boolean fits, NetworkFacts.Pending pending) {
-    if (!fits) {
+  private static Health health(Decider decider) {
+    if (!decider.isConnected()) {
       return Health.FAILED;
     }
-    return switch (pending) {
+    if (!decider.fits()) {
+      return Health.DEGRADED;
+    }
+    return switch (decider.facts().pending()) {
       case NOTHING -> Health.OK;
       case CONFIRMATION -> Health.BUSY;
     };

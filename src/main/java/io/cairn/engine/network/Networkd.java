@@ -103,6 +103,14 @@ record Networkd(SequencedMap<String, String> files, Map<String, String> applied)
     return new NetworkdDecider(asked, this).change(device);
   }
 
+  // see TOUCH
+  @Override
+  public boolean reconfigures(NodeChange change, String device) {
+    boolean isTouched = change.files().isEmpty() && isOwn(applied.getOrDefault(device, ""));
+    return (isTouched && !change.up().isEmpty())
+        || Configuration.super.reconfigures(change, device);
+  }
+
   @Override
   public String before(NodeChange change) {
     return "";

@@ -89,12 +89,39 @@ record NodeChange(
                 .withShell("result", NetworkRollback.RESULT)
                 .withShell("rollbackService", NetworkRollback.SERVICE)
                 .withShell("timer", NetworkRollback.TIMER)
-                .withShell("before", configuration.before(this))
+                .withShell("before", before())
                 .withShell(
                     "writeFiles", lines(files.stream().map(file -> Command.put(file).toShell())))
-                .withShell("after", configuration.after(this))
+                .withShell("after", after())
                 .text())
         .withMode("0700");
+  }
+
+  private Stream<Adjustment> adjustments() {
+    return parts.stream().flatMap(part -> part.adjustments().stream()).distinct();
+  }
+
+  private String before() {
+    return lines(
+        Stream.concat(adjustments().map(Adjustment::apply), configuration.before(this).lines()));
+  }
+
+  // after adjustments alone the tool is not called: the interfaces already match the new files
+  private String after() {
+    return up.isEmpty() ? "" : configuration.after(this);
+  }
+
+  /** Rollback shell that runs before the former files are restored. */
+  String takeDown() {
+    return lines(
+        Stream.concat(
+            Stream.of(up.isEmpty() ? "  :" : configuration.takeDown(this)),
+            adjustments().map(one -> "  " + one.undo())));
+  }
+
+  /** Rollback shell that runs after the former files are restored. */
+  String bringBack() {
+    return up.isEmpty() ? ":" : configuration.bringBack(this);
   }
 
   private static String lines(Stream<String> lines) {

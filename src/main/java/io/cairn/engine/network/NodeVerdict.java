@@ -39,6 +39,11 @@ record NodeVerdict(
     return configured.isPresent() && !changes.isEmpty();
   }
 
+  /** The comparison of one of the node's networks with the surveyed state. */
+  Decider decider(DesiredNetwork network) {
+    return new Decider(network, facts, new NetworkRefusals(node, network));
+  }
+
   /** The node's verdict; empty if it did not answer, or its reply cannot be parsed. */
   static Optional<NodeVerdict> of(Context context, NodeName node) {
     Optional<Seen<NetworkFacts>> seen = context.facts(node).map(FactsReader::read);

@@ -11,7 +11,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A blank replication NIC, and a LAN NIC with an MTU of its own that becomes a bridge port. */
@@ -56,7 +58,17 @@ class MtuTest {
   private static final String JUMBO = ", mtu: 9000";
   private static final String BRIDGE = ", bridge: br0";
 
+  private static final String FLOATING_IP =
+      """
+        data: { type: ext4, over: r0, mount: /srv/data }
+        ip: { type: address, over: data, network: lan, address: 10.1.0.30/24 }
+      """;
+
   private static Stack declared(String replication, String lan) {
+    return declared(replication, lan, "");
+  }
+
+  private static Stack declared(String replication, String lan, String layers) {
     return Stack.file(
             """
             cluster: test
@@ -69,7 +81,8 @@ class MtuTest {
             layers:
               r0: { type: drbd, over: /dev/disk/by-id/virtio-store1 }
             """
-                .formatted(replication, lan))
+                    .formatted(replication, lan)
+                + layers)
         .with(NetworkdNodes.ENGINE);
   }
 
@@ -132,12 +145,12 @@ class MtuTest {
   void rollsBackToTheFormerMtuUnlessFullPacketsReachTheEarlierNode(Tool tool) {
     List<Step> plan = plan(installed(tool, declared(JUMBO, BRIDGE + JUMBO)));
 
-    assertThat(Stack.text(plan).lines().map(String::strip).filter(line -> line.contains("-M 'do'")))
+    assertThat(peerTests(plan))
         .containsExactly(
-            "ping -q -c 1 -w 5 -M 'do' -s 8972 10.0.254.1 > /dev/null",
-            "ping -q -c 1 -w 5 -M 'do' -s 8972 10.1.0.5 > /dev/null");
+            "n2: packets of 9000 bytes reach 10.0.254.1",
+            "n2: packets of 9000 bytes reach 10.1.0.5");
     assertThat(Stack.text(plan))
-        .contains("ip link set dev eth1 mtu 1500", "ip link set dev eth0 mtu 1400");
+        .contains("-s 8972", "ip link set dev eth1 mtu 1500", "ip link set dev eth0 mtu 1400");
   }
 
   @ParameterizedTest
@@ -167,5 +180,43 @@ class MtuTest {
     assertThat(NetworkdNodes.findings(applied(tool, first, 1500, declared("", BRIDGE + JUMBO))))
         .hasSize(2)
         .allMatch(finding -> finding.matches("ERROR NET-04 .* does not set the declared MTU"));
+  }
+
+  private static List<String> peerTests(List<Step> plan) {
+    return plan.stream()
+        .flatMap(step -> step.guards().stream().map(guard -> step.node() + ": " + guard.what()))
+        .filter(guard -> guard.contains("packets of"))
+        .toList();
+  }
+
+  @Test
+  void aReplacedFirstNodeIsTestedAgainstTheLaterOne() {
+    List<Step> first = plan(installed(Tool.IFUPDOWN, declared(JUMBO, BRIDGE)));
+    Stack stack = applied(Tool.IFUPDOWN, first, 9000, declared(JUMBO, BRIDGE));
+    NetworkdNodes.links(stack.node("n1"), "eth0", "eth0 10.1.0.5/24", "eth1");
+    files(stack.node("n1"), Tool.IFUPDOWN, Map.of(Ifupdown.MAIN, Tool.IFUPDOWN.text.formatted(5)));
+
+    assertThat(peerTests(plan(stack)))
+        .containsExactly("n1: packets of 9000 bytes reach 10.0.254.2");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anotherMtuIsSetWithoutReconfiguringTheNic(Tool tool) {
+    List<Step> first = plan(installed(tool, declared("", BRIDGE)));
+
+    assertThat(Stack.text(plan(applied(tool, first, 1500, declared(JUMBO, BRIDGE)))))
+        .contains("ip link set dev eth1 mtu 9000")
+        .doesNotContain("ifdown", "ifup --force", "networkctl", "address flush");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"IFUPDOWN, SAFE", "NETWORKD, SAFE", "NETPLAN, DISRUPTIVE"})
+  void onlyNetplanRemovesTheFloatingIpOfAnotherNic(Tool tool, Effect effect) {
+    Stack stack = installed(tool, declared("", "", FLOATING_IP));
+    NetworkdNodes.links(stack.node("n1"), "eth0", "eth0 10.1.0.5/24 10.1.0.30/24", "eth1");
+    files(stack.node("n1"), tool, Map.of(tool.path, tool.text.formatted(5)));
+
+    assertThat(plan(stack).getFirst().effect()).isEqualTo(effect);
   }
 }
