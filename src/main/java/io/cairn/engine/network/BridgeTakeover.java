@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** The check that an interface's stanzas keep their meaning when they move to a bridge. */
 final class BridgeTakeover {
-  // options about addresses and routes; all others (bonds, VLANs, wireless, link settings) are
+  // options about addresses and routes; all others (wireless, link settings) are
   // about the hardware and do not move
   private static final Set<String> MOVING =
       Set.of(
@@ -45,7 +45,7 @@ final class BridgeTakeover {
   /** The obstacle, as a sentence without its full stop; empty if there is none. */
   static Optional<String> obstacle(
       Link device, List<Stanza> stanzas, DesiredNetwork wanted, NetworkFacts facts) {
-    return obstacle(device, wanted, facts, Set.of())
+    return obstacle(device, wanted, facts)
         .or(
             () ->
                 stanzas.stream()
@@ -53,19 +53,13 @@ final class BridgeTakeover {
                     .findFirst());
   }
 
-  /**
-   * An obstacle that does not depend on the configuration.
-   *
-   * @param kinds the kinds of virtual interface whose definition the program keeps separate from
-   *     their addresses, so that they can become a port like a NIC
-   */
-  static Optional<String> obstacle(
-      Link device, DesiredNetwork wanted, NetworkFacts facts, Set<String> kinds) {
+  /** An obstacle that does not depend on the configuration. */
+  static Optional<String> obstacle(Link device, DesiredNetwork wanted, NetworkFacts facts) {
     if (facts.isBelowAnother(device.name())) {
       return Optional.of("another interface is stacked on " + device.name());
     }
     boolean isReal = device.lower().isEmpty() && device.kind().isEmpty();
-    if (!isReal && !kinds.contains(device.kind())) {
+    if (!isReal && !device.isBondOrVlan()) {
       return Optional.of(device.name() + " is a " + device.kind() + ", not a physical interface");
     }
     if (wanted.address().isPresent() && !device.addresses().contains(wanted.address().get())) {
@@ -90,6 +84,12 @@ final class BridgeTakeover {
     Pattern name = Pattern.compile("(?<![\\w.-])" + Pattern.quote(device.name()) + "(?![\\w-])");
     for (String option : stanza.options()) {
       String word = option.split("\\s+")[0];
+      if (device.isBondOrVlan() && IfupdownLinks.isLinkOption(option)) {
+        continue;
+      }
+      if (device.isBondOrVlan() && mayBuild(option)) {
+        return Optional.of("'" + option + "' may be part of creating " + device.name());
+      }
       if (!MOVING.contains(word)) {
         return Optional.of(
             "'" + option + "' is a hardware setting, which does not apply to a bridge");
@@ -104,5 +104,9 @@ final class BridgeTakeover {
       }
     }
     return Optional.empty();
+  }
+
+  private static boolean mayBuild(String option) {
+    return option.matches("(pre-up|post-down)\\s.*|.*\\b(master|ifenslave|bonding)\\b.*");
   }
 }

@@ -38,8 +38,8 @@ sealed interface Configuration permits Ifupdown, Netplan, Networkd {
   /**
    * Whether the change reconfigures that interface, which removes the addresses that no file has.
    */
-  default boolean reconfigures(NodeChange change, String device) {
-    return change.up().contains(device) || change.down().contains(device);
+  default boolean reconfigures(NodeChange change, Link device) {
+    return change.up().contains(device.name()) || change.down().contains(device.name());
   }
 
   /** Shell that runs before the new files of a change are written. */

@@ -62,6 +62,12 @@ final class Decider {
         after, List.of(), Effect.SAFE, wanted.device() + " has no address and no configuration");
   }
 
+  /** As {@link #fresh}, for a bond or VLAN that has to be taken down first. */
+  Decision restarted(Configuration after) {
+    return change(
+        after, List.of(wanted.device().text()), Effect.SAFE, wanted.device() + " has no address");
+  }
+
   /**
    * Cairn's own files exist, but the node differs from them.
    *

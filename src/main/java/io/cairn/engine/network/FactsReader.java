@@ -94,6 +94,8 @@ final class FactsReader {
         Optional.of(json.path("link").asText()).filter(name -> !name.isEmpty()),
         up ? Link.State.UP : Link.State.DOWN,
         json.path("address").asText(),
+        // printed only if it differs (iproute2, ip/ipaddress.c, IFLA_PERM_ADDRESS)
+        json.path("permaddr").asText(json.path("address").asText()),
         json.path("mtu").asInt(),
         addresses);
   }

@@ -1,5 +1,6 @@
 package io.cairn.engine.network;
 
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,7 +25,7 @@ final class IfupdownCommands {
   }
 
   static String after(NodeChange change) {
-    return lines(change.up().stream().map(name -> "ifup --force " + name + "\ngoes_on"));
+    return lines(change.up().stream().map(name -> ifup(name) + "\ngoes_on"));
   }
 
   static String takeDown(NodeChange change) {
@@ -41,9 +42,25 @@ final class IfupdownCommands {
   }
 
   static String bringBack(NodeChange change) {
-    return change.down().isEmpty()
-        ? ":"
-        : "ifup --force " + String.join(" ", change.down().reversed()) + " || missing=yes";
+    List<String> names = change.down().reversed();
+    if (names.isEmpty()) {
+      return ":";
+    }
+    return names.stream().anyMatch(IfupdownCommands::isVlan)
+        ? names.stream()
+            .map(name -> ifup(name) + " || missing=yes")
+            .collect(Collectors.joining("\n  "))
+        : "ifup --force " + String.join(" ", names) + " || missing=yes";
+  }
+
+  // For a VLAN, --force would configure its parent again, and fail on the parent's address
+  // (ifupdown 0.8.41, main.c, do_interface).
+  private static String ifup(String name) {
+    return (isVlan(name) ? "ifup " : "ifup --force ") + name;
+  }
+
+  private static boolean isVlan(String name) {
+    return name.contains(".");
   }
 
   private static String lines(Stream<String> lines) {

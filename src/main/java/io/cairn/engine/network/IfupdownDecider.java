@@ -29,7 +29,7 @@ final class IfupdownDecider {
   }
 
   Decision persist() {
-    if (!config.ifaces(wanted.device().text()).stream().allMatch(IfupdownDecider::isEmptyManual)) {
+    if (isConfigured(facts.link(wanted.device().text()).orElseThrow())) {
       return new Decision.Refuse(refusals.configured(describe()));
     }
     return new Decision.Persist(
@@ -46,7 +46,17 @@ final class IfupdownDecider {
         .with(path, text);
   }
 
+  // the rollback runs ifdown even where the change does not
   Decision change(Link device) {
+    Decision decision = decide(device);
+    return decision instanceof Decision.Change change && !change.up().isEmpty()
+        ? IfupdownLinks.lostByIfdown(device, config, facts)
+            .<Decision>map(why -> new Decision.Refuse(refusals.noWayBack(why)))
+            .orElse(decision)
+        : decision;
+  }
+
+  private Decision decide(Link device) {
     if (!config.notUnderstood().isEmpty()) {
       return new Decision.Refuse(refusals.notUnderstood(config.notUnderstood().getFirst()));
     }
@@ -60,21 +70,23 @@ final class IfupdownDecider {
     if (!config.ifaces(wanted.carrier().text()).isEmpty() && wanted.bridge().isPresent()) {
       return new Decision.Refuse(refusals.configured(describe()));
     }
-    boolean configured =
-        !config.ifaces(device.name()).stream().allMatch(IfupdownDecider::isEmptyManual);
-    if (configured) {
+    if (isConfigured(device)) {
       return wanted
           .bridge()
           .map(bridge -> takeOver(device, bridge))
           .orElseGet(() -> new Decision.Refuse(refusals.configured(describe())));
     }
     return device.addresses().isEmpty()
-        ? fresh()
+        ? fresh(device)
         : new Decision.Refuse(refusals.unwritten(device, Ifupdown.MAIN));
   }
 
-  private Decision fresh() {
-    return asked.fresh(withOwn(withDirectory(config), IfupdownText.fresh(wanted, asked.gateway())));
+  private Decision fresh(Link device) {
+    Ifupdown after = withOwn(withDirectory(config), IfupdownText.fresh(wanted, asked.gateway()));
+    // ifup skips a VLAN that is up, and ifenslave's hook fails on a bond that has its members
+    return device.isBondOrVlan() && IfupdownLinks.isForeign(device, config)
+        ? asked.restarted(after)
+        : asked.fresh(after);
   }
 
   /** Cairn's own file exists, but the node differs from it. */
@@ -150,7 +162,8 @@ final class IfupdownDecider {
             : ", configured in " + String.join(", ", paths.stream().distinct().toList()));
   }
 
-  private static boolean isEmptyManual(Stanza stanza) {
-    return stanza.method().equals("manual") && stanza.options().isEmpty();
+  private boolean isConfigured(Link device) {
+    return !config.ifaces(device.name()).stream()
+        .allMatch(stanza -> IfupdownLinks.isBare(stanza, device));
   }
 }

@@ -59,16 +59,18 @@ final class IfupdownText {
     List<String> mtu = new ArrayList<>();
     stanzas.forEach(s -> s.options().stream().filter(IfupdownText::isMtu).forEach(mtu::add));
     // a bridge has the smallest MTU of its ports
-    port(
-        text,
-        wanted.device(),
-        wanted.mtu().isPresent() ? mtu(wanted) : mtu.stream().distinct().toList());
+    List<String> staying = new ArrayList<>(wanted.mtu().isPresent() ? mtu(wanted) : mtu);
+    stanzas.forEach(
+        s -> s.options().stream().filter(IfupdownLinks::isLinkOption).forEach(staying::add));
+    port(text, wanted.device(), staying.stream().distinct().toList());
     text.append("auto ").append(bridge).append('\n');
     boolean first = true;
     for (Stanza stanza : stanzas) {
       text.append("iface ").append(bridge).append(' ').append(stanza.family()).append(' ');
       text.append(stanza.method()).append('\n');
-      stanza.options().stream().filter(o -> !isMtu(o)).forEach(o -> option(text, o));
+      stanza.options().stream()
+          .filter(o -> !isMtu(o) && !IfupdownLinks.isLinkOption(o))
+          .forEach(o -> option(text, o));
       if (first) {
         gateway.ifPresent(address -> option(text, "gateway " + address));
         bridge(text, bridge, wanted);

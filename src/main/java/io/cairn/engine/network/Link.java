@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param master the bridge or bond whose port it is
  * @param lower its parent interface, as of a VLAN
  * @param hardwareAddress the MAC address
+ * @param permanentAddress the MAC address of the hardware; a bond gives its members another
  * @param mtu in bytes
  * @param addresses those of global scope
  */
@@ -24,6 +25,7 @@ record Link(
     Optional<String> lower,
     State state,
     String hardwareAddress,
+    String permanentAddress,
     int mtu,
     List<Subnet> addresses) {
   Link {
@@ -38,6 +40,15 @@ record Link(
 
   boolean isBridge() {
     return kind.equals("bridge");
+  }
+
+  boolean isBond() {
+    return kind.equals("bond");
+  }
+
+  /** Whether it is a bond or a VLAN, which the node's network configuration creates. */
+  boolean isBondOrVlan() {
+    return isBond() || kind.equals("vlan");
   }
 
   boolean has(IpAddress address) {

@@ -147,9 +147,24 @@ record Netplan(SequencedMap<String, String> files) implements Configuration {
     }
   }
 
-  /** The definitions that match that interface. */
-  List<Definition> definitionsOf(String name, String hardwareAddress) {
+  /**
+   * The definitions that match that interface. {@code match} selects physical devices, by their
+   * permanent address, although a bond or VLAN has the same (netplan(5), "Properties for physical
+   * device types").
+   */
+  List<Definition> definitionsOf(Link link) {
+    return link.isBondOrVlan() || link.isBridge()
+        ? definitionsWithId(link.name())
+        : definitionsOf(link.name(), link.permanentAddress());
+  }
+
+  private List<Definition> definitionsOf(String name, String hardwareAddress) {
     return definitions().stream().filter(one -> one.isOf(name, hardwareAddress)).toList();
+  }
+
+  /** The definition of a virtual interface, whose ID is its name. */
+  List<Definition> definitionsWithId(String name) {
+    return definitions().stream().filter(one -> one.id().equals(name)).toList();
   }
 
   @Override
@@ -190,7 +205,7 @@ record Netplan(SequencedMap<String, String> files) implements Configuration {
   public boolean lacksMtu(DesiredNetwork wanted, Link device) {
     return wanted.mtu().isPresent()
         && files.containsKey(OWN + wanted.network() + ".yaml")
-        && definitionsOf(device.name(), device.hardwareAddress()).stream()
+        && definitionsOf(device).stream()
             .noneMatch(one -> one.entries().text("mtu").equals(wanted.mtu().map(String::valueOf)));
   }
 
@@ -207,8 +222,8 @@ record Netplan(SequencedMap<String, String> files) implements Configuration {
   // the generator writes the files of all interfaces again, and networkd compares only their times
   // and inodes (systemd 252, networkd-network.c, network_reload)
   @Override
-  public boolean reconfigures(NodeChange change, String device) {
-    return !change.up().isEmpty() && names(device);
+  public boolean reconfigures(NodeChange change, Link device) {
+    return !change.up().isEmpty() && !definitionsOf(device).isEmpty();
   }
 
   @Override

@@ -100,7 +100,7 @@ final class NetplanDecider {
     boolean bridgeDefined =
         wanted
             .bridge()
-            .filter(bridge -> !config.definitionsOf(bridge.text(), "").isEmpty())
+            .filter(bridge -> !config.definitionsWithId(bridge.text()).isEmpty())
             .isPresent();
     if (bridgeDefined) {
       return new Decision.Refuse(refusals.configured(describe(defined)));
@@ -127,7 +127,7 @@ final class NetplanDecider {
   }
 
   private List<Definition> definitions(Link device) {
-    return config.definitionsOf(device.name(), device.hardwareAddress());
+    return config.definitionsOf(device);
   }
 
   private Netplan written(String text) {
@@ -141,7 +141,7 @@ final class NetplanDecider {
     if (takenOver && config.lacksMtu(wanted, device)) {
       return new Decision.Refuse(refusals.mtuNotIn(own));
     }
-    if (takenOver && !saysWhatIsWanted()) {
+    if (takenOver && !saysWhatIsWanted(device)) {
       return new Decision.Refuse(refusals.configured(describe(definitions(device))));
     }
     Optional<Definition> elsewhere =
@@ -152,8 +152,12 @@ final class NetplanDecider {
         written(takenOver ? text : NetplanText.fresh(asked, device, elsewhere)), device, List.of());
   }
 
-  private boolean saysWhatIsWanted() {
-    return config.definitionsOf(wanted.carrier().text(), "").stream()
+  private boolean saysWhatIsWanted(Link device) {
+    return wanted
+        .bridge()
+        .map(bridge -> config.definitionsWithId(bridge.text()))
+        .orElseGet(() -> definitions(device))
+        .stream()
         .map(Definition::entries)
         .anyMatch(
             entries ->
@@ -170,8 +174,7 @@ final class NetplanDecider {
     Optional<String> obstacle =
         defined.size() > 1 || !one.isOfOne()
             ? Optional.of("'" + defined.getLast().id() + "' matches several interfaces")
-            : BridgeTakeover.obstacle(device, wanted, facts, NetworkdCommands.KINDS)
-                .or(() -> obstacle(one));
+            : BridgeTakeover.obstacle(device, wanted, facts).or(() -> obstacle(one));
     if (obstacle.isPresent()) {
       return new Decision.Refuse(refusals.takeover(one.paths().getFirst(), obstacle.get()));
     }
@@ -211,7 +214,7 @@ final class NetplanDecider {
         .bridge()
         .ifPresent(
             bridge ->
-                config.definitionsOf(bridge.text(), "").forEach(one -> paths.addAll(one.paths())));
+                config.definitionsWithId(bridge.text()).forEach(one -> paths.addAll(one.paths())));
     return NetworkRefusals.shown(facts, wanted)
         + (paths.isEmpty()
             ? ""

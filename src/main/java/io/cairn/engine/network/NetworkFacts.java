@@ -55,6 +55,11 @@ record NetworkFacts(
         .findFirst();
   }
 
+  /** The members of a bond, or the ports of a bridge. */
+  List<Link> ports(String master) {
+    return links.stream().filter(link -> link.master().equals(Optional.of(master))).toList();
+  }
+
   /** Whether another interface, such as a VLAN, is stacked on that one. */
   boolean isBelowAnother(String name) {
     return links.stream().anyMatch(link -> link.lower().equals(Optional.of(name)));

@@ -120,7 +120,7 @@ final class NetworkPlanner {
 
   private List<String> removedFloatingIps(NodeChange change) {
     return verdict.facts().links().stream()
-        .filter(link -> change.configuration().reconfigures(change, link.name()))
+        .filter(link -> change.configuration().reconfigures(change, link))
         .flatMap(link -> link.addresses().stream().map(Subnet::address))
         .filter(floatingIps::contains)
         .map(ip -> "this removes floating IP " + ip + " until it is started again")

@@ -108,6 +108,16 @@ final class NetworkRefusals {
                 + " file.");
   }
 
+  Finding noWayBack(String why) {
+    return error(Code.NET_CONFIGURED_DIFFERENTLY)
+        .saw(why, wanted.shown())
+        .because(
+            "Cairn changes a network only if it can roll the change back automatically.",
+            "Configure the network manually, so that 'ip address' shows "
+                + wanted.shown()
+                + ", and apply again.");
+  }
+
   Finding mtuNotIn(String file) {
     return error(Code.NET_CONFIGURED_DIFFERENTLY)
         .saw(file + " does not set the declared MTU", wanted.shown())

@@ -105,8 +105,8 @@ record Networkd(SequencedMap<String, String> files, Map<String, String> applied)
 
   // see TOUCH
   @Override
-  public boolean reconfigures(NodeChange change, String device) {
-    boolean isTouched = change.files().isEmpty() && isOwn(applied.getOrDefault(device, ""));
+  public boolean reconfigures(NodeChange change, Link device) {
+    boolean isTouched = change.files().isEmpty() && isOwn(applied.getOrDefault(device.name(), ""));
     return (isTouched && !change.up().isEmpty())
         || Configuration.super.reconfigures(change, device);
   }

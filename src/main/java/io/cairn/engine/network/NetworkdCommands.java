@@ -2,7 +2,6 @@ package io.cairn.engine.network;
 
 import io.cairn.shell.Script;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -14,12 +13,6 @@ import java.util.stream.Stream;
  */
 final class NetworkdCommands {
   static final String PROGRAM = "systemd-networkd";
-
-  /**
-   * The kinds of interface that can become a port like a NIC: their files separate their members
-   * from their addresses.
-   */
-  static final Set<String> KINDS = Set.of("bond", "vlan");
 
   // the timeout for getting an address; networkd itself gives up on a DHCP server sooner
   private static final int SECONDS = 60;

@@ -126,7 +126,7 @@ final class NetworkdDecider {
     String path = config.applied().getOrDefault(device.name(), "");
     NetworkdFile before = config.of(device.name()).orElseThrow();
     Optional<String> obstacle =
-        BridgeTakeover.obstacle(device, wanted, facts, NetworkdCommands.KINDS)
+        BridgeTakeover.obstacle(device, wanted, facts)
             .or(() -> obstacle(before))
             .or(() -> order(path));
     return obstacle.isPresent()

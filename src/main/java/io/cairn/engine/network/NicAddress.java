@@ -49,12 +49,11 @@ public record NicAddress(
             .map(NetworkFacts.Route::gateway));
   }
 
-  /** The physical port. A bridge without one only serves the containers or VMs of that node. */
+  /** The NIC, bond or VLAN. A bridge without one only serves the containers or VMs of that node. */
   private static Optional<Link> port(Link link, NetworkFacts facts) {
     return link.isBridge()
-        ? facts.links().stream()
-            .filter(port -> port.master().equals(Optional.of(link.name())))
-            .filter(port -> port.kind().isEmpty())
+        ? facts.ports(link.name()).stream()
+            .filter(port -> port.kind().isEmpty() || port.isBondOrVlan())
             .findFirst()
         : Optional.of(link).filter(own -> !own.kind().equals("veth"));
   }
