@@ -53,5 +53,6 @@ iface eth0 inet static
     gateway 10.1.0.1
 INTERFACES
 echo eth0=eth0 >> /run/network/ifstate
+echo eth0 > /run/network/ifstate.eth0
 --
 [ -e /dev/disk/by-id/virtio-store1 ] && [ -e /dev/disk/by-id/ata-WDC_WD40EFRX_WD-1 ] && [ -e /run/sshd.pid ]

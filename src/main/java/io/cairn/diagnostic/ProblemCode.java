@@ -67,6 +67,10 @@ public enum ProblemCode implements MessageCode {
   NICS_OF_OTHERS("FILE-110", MEANING, "Interfaces do not match the network's nodes"),
   NOT_IN_NETWORK("FILE-111", MEANING, "Node needs a network that it does not have"),
   MTU_OF_SHARED_NIC("FILE-113", MEANING, "MTU on a NIC that two networks share"),
+  BOND_MEMBER_IN_USE("FILE-130", MEANING, "Bond member has another use"),
+  BOND_TWICE("FILE-131", MEANING, "Bond is declared twice"),
+  LINK_NAME("FILE-132", MEANING, "Interface name does not suit a bond or VLAN"),
+  VLAN_MTU("FILE-133", MEANING, "MTU conflicts with that of a VLAN on the same NIC"),
 
   MOUNT_TWICE("FILE-50", MEANING, "Duplicate mount point"),
   MOUNT_NESTED("FILE-51", MEANING, "Nested mount points"),

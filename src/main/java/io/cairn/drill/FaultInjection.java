@@ -122,7 +122,7 @@ record FaultInjection(Drill drill) {
   private String nicDown() {
     List<String> nics =
         drill.floatingIps().stream()
-            .map(ip -> network(ip).deviceOn(drill.node()).text())
+            .map(ip -> network(ip).linkOn(drill.node()).text())
             .distinct()
             .toList();
     return during(

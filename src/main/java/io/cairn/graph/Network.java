@@ -19,6 +19,8 @@ import java.util.TreeMap;
  * @param mtu the MTU of its NICs and bridges, in bytes; left alone if omitted
  * @param devices the nodes that have the network, each with its NIC; empty if all nodes have it, on
  *     {@code device}
+ * @param vlan the ID of its VLAN on those NICs; empty if its frames are untagged
+ * @param bonds the nodes on which its NIC is a bond that Cairn creates
  */
 public record Network(
     NetworkName name,
@@ -28,8 +30,11 @@ public record Network(
     Optional<IpAddress> gateway,
     Optional<IpAddress> ping,
     Optional<Integer> mtu,
-    Map<NodeName, InterfaceName> devices) {
+    Map<NodeName, InterfaceName> devices,
+    Optional<Integer> vlan,
+    Map<NodeName, Bond> bonds) {
   public Network {
+    bonds = Collections.unmodifiableMap(new TreeMap<>(bonds));
     devices = Collections.unmodifiableMap(new TreeMap<>(devices));
   }
 
@@ -40,7 +45,17 @@ public record Network(
       InterfaceName device,
       Optional<InterfaceName> bridge,
       Optional<IpAddress> gateway) {
-    this(name, subnet, device, bridge, gateway, Optional.empty(), Optional.empty(), Map.of());
+    this(
+        name,
+        subnet,
+        device,
+        bridge,
+        gateway,
+        Optional.empty(),
+        Optional.empty(),
+        Map.of(),
+        Optional.empty(),
+        Map.of());
   }
 
   /** Whether that node has the network. */
@@ -48,7 +63,7 @@ public record Network(
     return devices.isEmpty() || devices.containsKey(node);
   }
 
-  /** The NIC of a node that has the network. */
+  /** The NIC or bond of a node that has the network. */
   public InterfaceName deviceOn(NodeName node) {
     if (!isOn(node)) {
       throw new IllegalArgumentException("This is a bug in Cairn: " + node + " is not in " + name);
@@ -56,9 +71,25 @@ public record Network(
     return devices.getOrDefault(node, device);
   }
 
-  /** The interface that carries addresses on such a node: the bridge, or else the NIC. */
+  /** The bond that Cairn creates as that node's {@link #deviceOn}. */
+  public Optional<Bond> bondOn(NodeName node) {
+    return Optional.ofNullable(bonds.get(node));
+  }
+
+  /** The interface with this network's frames on such a node: the VLAN, or else the NIC. */
+  public InterfaceName linkOn(NodeName node) {
+    InterfaceName nic = deviceOn(node);
+    return vlan.map(id -> new InterfaceName(vlanName(nic.text(), id))).orElse(nic);
+  }
+
+  /** The name of a VLAN interface, as ifupdown requires it (interfaces(5), "VLAN interfaces"). */
+  public static String vlanName(String nic, int id) {
+    return nic + "." + id;
+  }
+
+  /** The interface that carries addresses on such a node: the bridge, or else {@link #linkOn}. */
   public InterfaceName carrierOn(NodeName node) {
-    return bridge.orElseGet(() -> deviceOn(node));
+    return bridge.orElseGet(() -> linkOn(node));
   }
 
   /**

@@ -1,6 +1,9 @@
 package io.cairn.cluster.grammar;
 
 import io.cairn.cluster.yaml.Value;
+import io.cairn.graph.Bond;
+import io.cairn.graph.Network;
+import io.cairn.graph.net.InterfaceName;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,5 +39,44 @@ public record DraftNetwork(Value.Fields fields) {
         .orElse(List.of())
         .stream()
         .findFirst();
+  }
+
+  /** The interface with the network's frames on that node: its VLAN, or else its NIC. */
+  public Optional<String> link(String node) {
+    return nic(node)
+        .filter(_ -> !fields.broken().contains("vlan"))
+        .map(nic -> vlan().map(id -> Network.vlanName(nic.text(), id)).orElse(nic.text()));
+  }
+
+  /** The VLAN ID; empty if it is omitted or invalid. */
+  public Optional<Integer> vlan() {
+    return fields.word("vlan").map(word -> Integer.valueOf(word.text()));
+  }
+
+  /** The members of the bond that this network declares on that node. */
+  public List<Value.Word> members(String node) {
+    return fields
+        .fields("bond")
+        .flatMap(bond -> bond.value("members"))
+        .filter(_ -> isOn(node))
+        .map(value -> Draft.words(value, node))
+        .orElse(List.of());
+  }
+
+  /** Whether both networks are on that node, and name the same {@code interface} there. */
+  public boolean sharesNic(DraftNetwork other, String node) {
+    return nic(node).isPresent()
+        && nic(node).map(Value.Word::text).equals(other.nic(node).map(Value.Word::text));
+  }
+
+  /** The bond that this network declares on that node. */
+  Optional<Bond> bond(String node) {
+    List<InterfaceName> members =
+        members(node).stream().map(word -> new InterfaceName(word.text())).toList();
+    return fields
+        .fields("bond")
+        .filter(_ -> !members.isEmpty())
+        .map(bond -> bond.word("mode").flatMap(word -> Bond.Mode.of(word.text())))
+        .map(mode -> new Bond(members, mode.orElse(Bond.Mode.ACTIVE_BACKUP)));
   }
 }

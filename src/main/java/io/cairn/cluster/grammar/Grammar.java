@@ -1,5 +1,8 @@
 package io.cairn.cluster.grammar;
 
+import io.cairn.graph.Bond;
+import java.util.stream.Stream;
+
 /**
  * The single definition of the cluster file, from which the parser, the JSON Schema and the
  * reference pages are derived.
@@ -104,6 +107,22 @@ public final class Grammar {
               "An OpenStack cloud.",
               "{ cloud: shop, image: debian-13, flavor: m1.medium, external: public }"));
 
+  public static final Form BOND =
+      Form.of(
+          Key.required(
+              "members",
+              new Shape.ByNode(new Shape.ListOf(TextRule.INTERFACE)),
+              "The NICs of the bond. Names that differ are given by node, as in `{ db1: [eno1, eno2], db2: [eth0, eth1] }`;"
+                  + " on a node that is left out, Cairn creates no bond.",
+              "[eno1, eno2]"),
+          Key.optional(
+              "mode",
+              Shape.Choice.of(
+                  Stream.of(Bond.Mode.values()).map(Bond.Mode::word).toArray(String[]::new)),
+              "active-backup",
+              "`active-backup` works with any switch. `802.3ad` needs LACP on the switch ports.",
+              "802.3ad"));
+
   public static final Form NETWORK =
       Form.of(
           Key.required(
@@ -114,7 +133,7 @@ public final class Grammar {
           Key.required(
               "interface",
               new Shape.ByNode(new Shape.Text(TextRule.INTERFACE)),
-              "The NIC that connects each node to this network. Names that differ are given by node, as in"
+              "The NIC, bond or existing VLAN interface that connects each node to this network. Names that differ are given by node, as in"
                   + " `{ db1: eno2, db2: enp3s0f1 }`.",
               "eth1"),
           Key.optional(
@@ -123,6 +142,19 @@ public final class Grammar {
               "the nodes that `interface` names; with a single name, all",
               "The nodes that have this network.",
               "[node1, node2]"),
+          Key.optional(
+              "bond",
+              new Shape.Fields(BOND),
+              "none; `interface` must exist",
+              "The bond that Cairn creates under the name in `interface`. Other networks can name the same `interface`.",
+              "{ members: [eno1, eno2], mode: active-backup }"),
+          Key.optional(
+              "vlan",
+              // IEEE 802.1Q reserves 0 and 4095
+              new Shape.Count(1, 4094),
+              "none; the frames are untagged",
+              "The VLAN ID. Cairn creates the interface `INTERFACE.ID`, and puts the address or bridge there.",
+              "20"),
           Key.optional(
               "bridge",
               new Shape.Text(TextRule.INTERFACE),
@@ -147,7 +179,7 @@ public final class Grammar {
               // frame
               new Shape.Count(1280, 9216),
               "left as it is",
-              "The MTU of the NIC and the bridge, in bytes. Every switch between the nodes must carry it.",
+              "The MTU of the NIC, bond, VLAN and bridge, in bytes. Every switch between the nodes must carry it.",
               "9000"));
 
   public static final Form LAB =

@@ -9,6 +9,7 @@ import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Backup;
 import io.cairn.graph.Below;
+import io.cairn.graph.Bond;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.ClusterName;
 import io.cairn.graph.Failover;
@@ -31,6 +32,7 @@ import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.SshTarget;
 import io.cairn.graph.net.Subnet;
 import io.cairn.graph.unit.Size;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -214,7 +216,24 @@ public final class GraphBuilder {
         address(network, "gateway"),
         address(network, "ping"),
         network.word("mtu").map(word -> Integer.valueOf(word.text())),
-        said.namesNodes() ? nics : Map.of());
+        said.namesNodes() ? nics : Map.of(),
+        said.vlan(),
+        bonds(said));
+  }
+
+  /** One network declares a bond for all that name the same interface. */
+  private Map<NodeName, Bond> bonds(DraftNetwork network) {
+    Map<NodeName, Bond> bonds = new HashMap<>();
+    for (Value.Fields fields : draft.networks().values()) {
+      DraftNetwork other = new DraftNetwork(fields);
+      for (String node : draft.nodes().keySet()) {
+        other
+            .bond(node)
+            .filter(_ -> network.sharesNic(other, node))
+            .ifPresent(bond -> bonds.put(new NodeName(node), bond));
+      }
+    }
+    return bonds;
   }
 
   /** Builds a layer whose own keys are valid. */

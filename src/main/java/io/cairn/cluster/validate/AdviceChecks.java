@@ -166,13 +166,15 @@ final class AdviceChecks {
       if (nic == null) {
         continue;
       }
-      String other = seen.putIfAbsent(node + " " + nic.text() + (isIpv6 ? " IPv6" : ""), name);
+      // a VLAN is a deliberate way to share a NIC
+      String link = new DraftNetwork(network).link(node).orElse(name + " alone");
+      String other = seen.putIfAbsent(node + " " + link + (isIpv6 ? " IPv6" : ""), name);
       if (other != null && reported.add(other)) {
         problems.add(
             problems
                 .at(ProblemCode.SAME_INTERFACE, nic.at())
                 .saw(
-                    "'" + name + "' and '" + other + "' on " + nic.text(),
+                    "'" + name + "' and '" + other + "' on " + link,
                     "a separate interface for each network")
                 .because("The networks share the interface's bandwidth, and fail together."));
       }

@@ -53,15 +53,18 @@ final class NameChecks {
     layer.word("network").ifPresent(word -> resolve(word, "networks", draft.networkNames()));
     layer.word(LayerGrammar.YIELDS).ifPresent(word -> resolve(word, "layers", draft.layerNames()));
     for (String key : BY_NODE) {
-      if (layer.value(key).orElse(null) instanceof Value.Fields byNode) {
-        byNode.byKey().forEach((name, field) -> node(new Value.Word(field.key(), name)));
-      }
+      nodeKeys(layer, key);
     }
   }
 
   private void network(Value.Fields network) {
     network.words("nodes").ifPresent(words -> words.all().forEach(this::node));
-    if (network.value("interface").orElse(null) instanceof Value.Fields byNode) {
+    nodeKeys(network, "interface");
+    network.fields("bond").ifPresent(bond -> nodeKeys(bond, "members"));
+  }
+
+  private void nodeKeys(Value.Fields fields, String key) {
+    if (fields.value(key).orElse(null) instanceof Value.Fields byNode) {
       byNode.byKey().forEach((name, field) -> node(new Value.Word(field.key(), name)));
     }
   }

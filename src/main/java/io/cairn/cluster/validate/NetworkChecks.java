@@ -37,6 +37,7 @@ final class NetworkChecks {
               network.word("mtu").ifPresent(mtu -> mtu(name, mtu));
             });
     bridges();
+    new BondAndVlanChecks(draft, problems).run();
   }
 
   private void subnet(Value.Fields network, Subnet subnet, Map<String, Subnet> earlier) {
@@ -102,7 +103,7 @@ final class NetworkChecks {
   }
 
   private Optional<String> nic(String network, String node) {
-    return new DraftNetwork(draft.network(network)).nic(node).map(Value.Word::text);
+    return new DraftNetwork(draft.network(network)).link(node);
   }
 
   /** Interface names are local to a node, so networks without a common node may share them. */
@@ -124,7 +125,10 @@ final class NetworkChecks {
     Predicate<Value.Word> isSame = word -> word.text().equals(bridge.text());
     for (String name : draft.networks().sequencedKeySet().reversed()) {
       DraftNetwork other = new DraftNetwork(draft.network(name));
-      if (nodes.stream().flatMap(node -> other.nic(node).stream()).anyMatch(isSame)) {
+      if (nodes.stream().flatMap(node -> other.nic(node).stream()).anyMatch(isSame)
+          || nodes.stream()
+              .flatMap(node -> other.link(node).stream())
+              .anyMatch(bridge.text()::equals)) {
         taken(bridge, "the interface of '" + name + "'");
         return;
       }

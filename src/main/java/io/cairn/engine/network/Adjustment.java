@@ -14,7 +14,13 @@ record Adjustment(String apply, String undo) {
   static Optional<Adjustment> mtu(Link link, Optional<Integer> declared) {
     String set = "ip link set dev " + link.name() + " mtu ";
     return declared
-        .filter(mtu -> mtu != link.mtu())
+        .filter(mtu -> link.exists() && mtu != link.mtu())
         .map(mtu -> new Adjustment(set + mtu, set + link.mtu()));
+  }
+
+  /** Adds a NIC to a bond. The bonding driver refuses a NIC that is up. */
+  static Adjustment join(String member, String bond) {
+    String set = "ip link set dev " + member;
+    return new Adjustment(set + " down; " + set + " master " + bond, set + " nomaster");
   }
 }

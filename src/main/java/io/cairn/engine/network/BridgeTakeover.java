@@ -84,7 +84,7 @@ final class BridgeTakeover {
     Pattern name = Pattern.compile("(?<![\\w.-])" + Pattern.quote(device.name()) + "(?![\\w-])");
     for (String option : stanza.options()) {
       String word = option.split("\\s+")[0];
-      if (device.isBondOrVlan() && IfupdownLinks.isLinkOption(option)) {
+      if (device.isBondOrVlan() && ForeignLinks.isLinkOption(option)) {
         continue;
       }
       if (device.isBondOrVlan() && mayBuild(option)) {

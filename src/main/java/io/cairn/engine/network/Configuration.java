@@ -29,6 +29,9 @@ sealed interface Configuration permits Ifupdown, Netplan, Networkd {
    */
   boolean lacksMtu(DesiredNetwork wanted, Link device);
 
+  /** Its bonds and VLANs. */
+  LinkFiles links();
+
   /** The files to write for a network that is as declared but not persistent. */
   Decision persist(Decider asked);
 

@@ -1,5 +1,6 @@
 package io.cairn.engine.network;
 
+import io.cairn.diagnostic.Finding;
 import io.cairn.engine.step.Effect;
 import io.cairn.graph.net.InterfaceName;
 import io.cairn.graph.net.IpAddress;
@@ -38,7 +39,7 @@ final class Decider {
   Decision decide(Optional<Configuration> config) {
     Optional<Link> device = facts.link(wanted.device().text());
     if (device.isEmpty()) {
-      return new Decision.Refuse(refusals.missing(facts));
+      return new Decision.Refuse(refusals.missing(facts, wanted.nic().text()));
     }
     if (fits() && config.filter(c -> c.lacksMtu(wanted, device.get())).isEmpty()) {
       return config
@@ -46,14 +47,14 @@ final class Decider {
           .map(c -> c.persist(this))
           .orElse(new Decision.Fits());
     }
-    Optional<String> manager = Optional.ofNullable(facts.foreign().get(device.get().name()));
-    if (config.isEmpty() || manager.filter(m -> !m.equals(config.get().program())).isPresent()) {
-      return new Decision.Refuse(refusals.manager(manager));
+    Optional<Finding> unmanaged = refusals.unmanaged(config, facts, List.of(device.get().name()));
+    if (unmanaged.isPresent()) {
+      return new Decision.Refuse(unmanaged.get());
     }
     if (device.get().master().filter(master -> !isOurs(master)).isPresent()) {
       return new Decision.Refuse(refusals.port(device.get()));
     }
-    return config.get().change(this, device.get());
+    return config.orElseThrow().change(this, device.get());
   }
 
   /** Nothing was configured, so the new interfaces are brought up. */
@@ -86,13 +87,13 @@ final class Decider {
         : change(after, down, effect, why);
   }
 
-  /** The interface's configuration moves to its bridge. */
+  /** The interface's configuration moves to its bridge or bond. */
   Decision takenOver(Configuration after) {
     return change(
         after,
-        List.of(wanted.device().text()),
+        List.of(source().name()),
         Effect.DISRUPTIVE,
-        wanted.carrier() + " does not exist, and the address is on " + wanted.device());
+        wanted.carrier() + " does not exist, and the address is on " + source().name());
   }
 
   private Decision change(Configuration after, List<String> down, Effect effect, String why) {
@@ -142,7 +143,18 @@ final class Decider {
   }
 
   boolean isOurs(String name) {
-    return name.equals(wanted.device().text()) || name.equals(wanted.carrier().text());
+    return wanted.owns(name);
+  }
+
+  /** The interface whose address moves, if any does: a member of a new bond, or else the device. */
+  Link source() {
+    Link device = facts.link(wanted.device().text()).orElseThrow();
+    return device.exists() ? device : BondDecider.source(wanted, facts).orElse(device);
+  }
+
+  /** Whether the address belongs on another interface than {@link #source}. */
+  boolean movesAddress() {
+    return !source().name().equals(wanted.carrier().text());
   }
 
   private boolean isForgotten(Configuration config) {

@@ -3,6 +3,7 @@ package io.cairn.engine.network;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.step.Effect;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The decision about one network on one node. */
 sealed interface Decision {
@@ -20,7 +21,7 @@ sealed interface Decision {
    * @param config the configuration afterwards
    * @param down the interfaces to take down first, with their current configuration
    * @param up the interfaces to bring up afterwards
-   * @param made the new bridges
+   * @param made the new bonds, VLANs and bridges
    * @param adjustments the changes of existing interfaces, lower ones first
    * @param why the observation that requires the change
    */
@@ -39,6 +40,23 @@ sealed interface Decision {
       up = List.copyOf(up);
       made = List.copyOf(made);
       adjustments = List.copyOf(adjustments);
+    }
+
+    /** This change together with a later one for the same network. */
+    Change then(Change later) {
+      return new Change(
+          wanted,
+          later.config,
+          both(later.down, down),
+          both(up, later.up),
+          both(made, later.made),
+          both(adjustments, later.adjustments),
+          later.effect == Effect.DISRUPTIVE ? later.effect : effect,
+          why + "; " + later.why);
+    }
+
+    private static <T> List<T> both(List<T> first, List<T> second) {
+      return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.cairn.engine.network;
 
+import io.cairn.graph.Bond;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Network;
 import io.cairn.graph.NetworkName;
@@ -18,50 +19,82 @@ import java.util.stream.Stream;
 /**
  * The declared state of one network on one node.
  *
+ * @param nic its NIC, or its bond
+ * @param bond set if Cairn creates {@code nic}
+ * @param vlan the ID of its VLAN on {@code nic}
  * @param address the node's own address in it; empty if only its containers have one
  * @param peers the other nodes' addresses in it, and the gateway: the hosts that may be pinged
- * @param mtu of both the NIC and the bridge
+ * @param mtu of both {@link #device} and the bridge
+ * @param nicMtu the largest MTU of all networks on {@code nic}
  */
 record DesiredNetwork(
     NetworkName network,
-    InterfaceName device,
+    InterfaceName nic,
+    Optional<Bond> bond,
+    Optional<Integer> vlan,
     Optional<InterfaceName> bridge,
     Optional<Subnet> address,
     Optional<IpAddress> gateway,
     List<IpAddress> peers,
-    Optional<Integer> mtu) {
+    Optional<Integer> mtu,
+    Optional<Integer> nicMtu) {
   DesiredNetwork {
     peers = List.copyOf(peers);
   }
 
+  /** The interface with the network's frames: the VLAN where there is one. */
+  InterfaceName device() {
+    return vlan.map(id -> new InterfaceName(Network.vlanName(nic.text(), id))).orElse(nic);
+  }
+
+  /** The declared members of the bond; none without one. */
+  List<String> members() {
+    return bond.stream().flatMap(one -> one.members().stream()).map(InterfaceName::text).toList();
+  }
+
+  /** Whether the network's address or route may be on that interface, before or after a change. */
+  boolean owns(String name) {
+    return interfaces().contains(name) || (vlan.isEmpty() && members().contains(name));
+  }
+
   /** The interface that carries the address: the bridge where there is one. */
   InterfaceName carrier() {
-    return bridge.orElse(device);
+    return bridge.orElseGet(this::device);
   }
 
   /** As in {@code br0 with 10.1.0.5/24 over eth0}. */
   String shown() {
     return carrier()
         + address.map(a -> " with " + a).orElse(" without an address")
-        + bridge.map(_ -> " over " + device).orElse("")
+        + bridge.map(_ -> " over " + device()).orElse("")
+        + bond.map(
+                one ->
+                    " (%s bond of %s)".formatted(one.mode().word(), String.join(", ", members())))
+            .orElse("")
         + mtu.map(bytes -> " and MTU " + bytes).orElse("");
   }
 
-  /** The NIC, then its bridge. */
+  /** The NIC, bond or VLAN, then its bridge. */
   List<String> interfaces() {
-    return Stream.concat(Stream.of(device), bridge.stream()).map(InterfaceName::text).toList();
+    return Stream.concat(Stream.of(device()), bridge.stream()).map(InterfaceName::text).toList();
   }
 
   /** Shell tests that all hold if the network is configured. */
   List<String> tests() {
     List<String> tests = new ArrayList<>();
+    // a NIC that has failed completely is a warning, and must not prevent other changes
+    for (String member : members()) {
+      tests.add(
+          "{ [ ! -e /sys/class/net/%2$s ] || [ -e /sys/class/net/%1$s/lower_%2$s ]; }"
+              .formatted(nic, member));
+    }
     bridge
         .map(InterfaceName::text)
         .ifPresent(
             name ->
                 tests.add(
                     "[ \"$(basename \"$(readlink -f /sys/class/net/%s/master)\")\" = %s ]"
-                        .formatted(device, name)));
+                        .formatted(device(), name)));
     address.ifPresent(
         own ->
             tests.add(
@@ -131,10 +164,17 @@ record DesiredNetwork(
     return new DesiredNetwork(
         network.name(),
         network.deviceOn(node.name()),
+        network.bondOn(node.name()),
+        network.vlan(),
         network.bridge(),
         network.addressOf(node).map(own -> new Subnet(own, network.subnet().prefix())),
         network.gateway(),
         peers,
-        network.mtu());
+        network.mtu(),
+        cluster.networks().values().stream()
+            .filter(other -> other.isOn(node.name()))
+            .filter(other -> other.deviceOn(node.name()).equals(network.deviceOn(node.name())))
+            .flatMap(other -> other.mtu().stream())
+            .max(Integer::compare));
   }
 }

@@ -97,7 +97,22 @@ final class FactsReader {
         // printed only if it differs (iproute2, ip/ipaddress.c, IFLA_PERM_ADDRESS)
         json.path("permaddr").asText(json.path("address").asText()),
         json.path("mtu").asInt(),
-        addresses);
+        addresses,
+        bonding(json.path("linkinfo")));
+  }
+
+  // the names of iproute2's ip/iplink_bond.c and ip/iplink_bond_slave.c
+  private static Link.Bonding bonding(JsonNode info) {
+    if (info.path("info_kind").asText().equals("bond")) {
+      JsonNode bond = info.path("info_data");
+      return new Link.Bonding(
+          bond.path("mode").asText(), false, bond.path("ad_info").path("aggregator").asInt());
+    }
+    JsonNode member = info.path("info_slave_data");
+    return new Link.Bonding(
+        "",
+        member.path("mii_status").asText().equals("UP"),
+        member.path("ad_aggregator_id").asInt());
   }
 
   private static List<NetworkFacts.Route> routes(JsonNode json) {

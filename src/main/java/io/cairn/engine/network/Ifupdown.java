@@ -69,6 +69,11 @@ record Ifupdown(SequencedMap<String, String> files) implements Configuration {
   }
 
   @Override
+  public LinkFiles links() {
+    return new IfupdownLinkFiles(this);
+  }
+
+  @Override
   public Decision persist(Decider asked) {
     return new IfupdownDecider(asked, this).persist();
   }
@@ -103,11 +108,12 @@ record Ifupdown(SequencedMap<String, String> files) implements Configuration {
     return IfupdownCommands.HOTPLUG;
   }
 
-  /** The parsed files, without those that ifupdown ignores. */
+  /** The parsed files, without those that ifupdown ignores, and without {@link LinkFiles}. */
   List<InterfacesFile> read() {
     boolean all = includes().anyMatch(Ifupdown::isPattern);
     boolean some = includes().anyMatch(stanza -> !isPattern(stanza));
     return files.entrySet().stream()
+        .filter(file -> !LinkFiles.isOne(file.getKey()))
         .filter(file -> all || !some || READ.matcher(file.getKey()).matches())
         .map(file -> InterfacesFile.parse(file.getKey(), file.getValue()))
         .toList();
@@ -145,6 +151,17 @@ record Ifupdown(SequencedMap<String, String> files) implements Configuration {
   /** Whether the main file includes the files in {@link #DIRECTORY}. */
   boolean readsDirectory() {
     return includes().findAny().isPresent();
+  }
+
+  /** The same configuration, in which the main file includes Cairn's files. */
+  Ifupdown withDirectory() {
+    if (readsDirectory()) {
+      return this;
+    }
+    var block = new ManagedFile.Content.Block("network", "source " + OWN + "*\n");
+    return with(
+        MAIN,
+        files.getOrDefault(MAIN, "") + block.begin() + "\n" + block.text() + block.end() + "\n");
   }
 
   private static boolean isPattern(Stanza include) {

@@ -36,8 +36,7 @@ final class IfupdownCommands {
                     .map(name -> "  ip link set dev " + name + " nomaster 2> /dev/null"),
                 change.up().stream()
                     .map(name -> "  ip address flush dev " + name + " scope global 2> /dev/null"),
-                change.made().stream()
-                    .map(name -> "  ip link delete dev " + name + " type bridge 2> /dev/null"))
+                change.deletions())
             .flatMap(each -> each));
   }
 

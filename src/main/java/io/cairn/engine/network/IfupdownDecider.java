@@ -2,7 +2,6 @@ package io.cairn.engine.network;
 
 import io.cairn.engine.network.InterfacesFile.Stanza;
 import io.cairn.engine.step.ManagedFile;
-import io.cairn.graph.net.InterfaceName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +32,7 @@ final class IfupdownDecider {
       return new Decision.Refuse(refusals.configured(describe()));
     }
     return new Decision.Persist(
-        withOwn(withDirectory(config), IfupdownText.fresh(wanted, asked.gateway())));
+        withOwn(config.withDirectory(), IfupdownText.fresh(wanted, asked.gateway())));
   }
 
   /** Adds Cairn's own file; a file under its former name is emptied of stanzas. */
@@ -49,8 +48,8 @@ final class IfupdownDecider {
   // the rollback runs ifdown even where the change does not
   Decision change(Link device) {
     Decision decision = decide(device);
-    return decision instanceof Decision.Change change && !change.up().isEmpty()
-        ? IfupdownLinks.lostByIfdown(device, config, facts)
+    return decision instanceof Decision.Change change && !change.up().isEmpty() && device.exists()
+        ? ForeignLinks.lostByIfdown(device, config, facts)
             .<Decision>map(why -> new Decision.Refuse(refusals.noWayBack(why)))
             .orElse(decision)
         : decision;
@@ -62,7 +61,7 @@ final class IfupdownDecider {
     }
     Optional<String> own = config.ownFile(wanted.carrier().text());
     if (own.isEmpty()) {
-      own = config.ownFile(wanted.device().text());
+      own = config.ownFile(asked.source().name());
     }
     if (own.isPresent()) {
       return renew(device, own.get());
@@ -70,21 +69,21 @@ final class IfupdownDecider {
     if (!config.ifaces(wanted.carrier().text()).isEmpty() && wanted.bridge().isPresent()) {
       return new Decision.Refuse(refusals.configured(describe()));
     }
-    if (isConfigured(device)) {
-      return wanted
-          .bridge()
-          .map(bridge -> takeOver(device, bridge))
-          .orElseGet(() -> new Decision.Refuse(refusals.configured(describe())));
+    Link source = asked.source();
+    if (isConfigured(source)) {
+      return asked.movesAddress()
+          ? takeOver(source)
+          : new Decision.Refuse(refusals.configured(describe()));
     }
-    return device.addresses().isEmpty()
+    return source.addresses().isEmpty()
         ? fresh(device)
-        : new Decision.Refuse(refusals.unwritten(device, Ifupdown.MAIN));
+        : new Decision.Refuse(refusals.unwritten(source, Ifupdown.MAIN));
   }
 
   private Decision fresh(Link device) {
-    Ifupdown after = withOwn(withDirectory(config), IfupdownText.fresh(wanted, asked.gateway()));
+    Ifupdown after = withOwn(config.withDirectory(), IfupdownText.fresh(wanted, asked.gateway()));
     // ifup skips a VLAN that is up, and ifenslave's hook fails on a bond that has its members
-    return device.isBondOrVlan() && IfupdownLinks.isForeign(device, config)
+    return device.isBondOrVlan() && ForeignLinks.isForeign(device, config)
         ? asked.restarted(after)
         : asked.fresh(after);
   }
@@ -106,7 +105,7 @@ final class IfupdownDecider {
         down.add(stanza.name());
       }
     }
-    return asked.renewed(withDirectory(config).with(path, renewed), device, down);
+    return asked.renewed(config.withDirectory().with(path, renewed), device, down);
   }
 
   private boolean saysWhatIsWanted() {
@@ -118,7 +117,7 @@ final class IfupdownDecider {
                     || StanzaAddress.of(stanza).equals(wanted.address()));
   }
 
-  private Decision takeOver(Link device, InterfaceName bridge) {
+  private Decision takeOver(Link device) {
     List<InterfacesFile> files = config.filesOf(device.name());
     List<Stanza> stanzas = config.ifaces(device.name());
     Optional<String> obstacle = BridgeTakeover.obstacle(device, stanzas, wanted, facts);
@@ -131,23 +130,13 @@ final class IfupdownDecider {
         stanzas.stream().flatMap(s -> s.options().stream()).anyMatch(o -> o.startsWith("gateway "));
     String text =
         IfupdownText.takenOver(
-            wanted, bridge, stanzas, hasGateway ? Optional.empty() : asked.gateway(), from.path());
+            wanted, stanzas, hasGateway ? Optional.empty() : asked.gateway(), from.path());
     // the interface's auto and allow- lines may be in another file than its stanzas
     Ifupdown changed = config;
     for (InterfacesFile file : config.read()) {
       changed = changed.with(file.path(), file.without(device.name()));
     }
-    return asked.takenOver(withOwn(withDirectory(changed), text));
-  }
-
-  private Ifupdown withDirectory(Ifupdown config) {
-    if (config.readsDirectory()) {
-      return config;
-    }
-    String main = config.files().getOrDefault(Ifupdown.MAIN, "");
-    var block = new ManagedFile.Content.Block("network", "source " + Ifupdown.OWN + "*\n");
-    return config.with(
-        Ifupdown.MAIN, main + block.begin() + "\n" + block.text() + block.end() + "\n");
+    return asked.takenOver(withOwn(changed.withDirectory(), text));
   }
 
   private String describe() {
@@ -164,6 +153,6 @@ final class IfupdownDecider {
 
   private boolean isConfigured(Link device) {
     return !config.ifaces(device.name()).stream()
-        .allMatch(stanza -> IfupdownLinks.isBare(stanza, device));
+        .allMatch(stanza -> ForeignLinks.isBare(stanza, device));
   }
 }

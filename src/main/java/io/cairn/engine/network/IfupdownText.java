@@ -39,21 +39,20 @@ final class IfupdownText {
     text.append(wanted.address().isPresent() ? "static" : "manual").append('\n');
     wanted.address().ifPresent(own -> option(text, "address " + own));
     gateway.ifPresent(address -> option(text, "gateway " + address));
-    wanted
-        .bridge()
-        .ifPresentOrElse(
-            bridge -> bridge(text, bridge, wanted),
-            () -> mtu(wanted).forEach(o -> option(text, o)));
+    link(text, wanted);
     return text.toString();
   }
 
-  /** The file of a network whose interface becomes a port: its stanzas move to the bridge. */
+  /** The file of an interface without an address. */
+  static String manual(String name, List<String> options) {
+    StringBuilder text = new StringBuilder(ManagedFile.HEADER);
+    port(text, new InterfaceName(name), options);
+    return text.toString().stripTrailing() + "\n";
+  }
+
+  /** The file of a network whose NIC becomes a port or member: its stanzas move to the carrier. */
   static String takenOver(
-      DesiredNetwork wanted,
-      InterfaceName bridge,
-      List<Stanza> stanzas,
-      Optional<IpAddress> gateway,
-      String from) {
+      DesiredNetwork wanted, List<Stanza> stanzas, Optional<IpAddress> gateway, String from) {
     StringBuilder text = new StringBuilder(ManagedFile.HEADER);
     text.append(TAKEN_OVER).append(from).append(", where the old lines stand as comments\n");
     List<String> mtu = new ArrayList<>();
@@ -61,23 +60,37 @@ final class IfupdownText {
     // a bridge has the smallest MTU of its ports
     List<String> staying = new ArrayList<>(wanted.mtu().isPresent() ? mtu(wanted) : mtu);
     stanzas.forEach(
-        s -> s.options().stream().filter(IfupdownLinks::isLinkOption).forEach(staying::add));
-    port(text, wanted.device(), staying.stream().distinct().toList());
-    text.append("auto ").append(bridge).append('\n');
+        s -> s.options().stream().filter(ForeignLinks::isLinkOption).forEach(staying::add));
+    wanted
+        .bridge()
+        .ifPresent(_ -> port(text, wanted.device(), staying.stream().distinct().toList()));
+    text.append("auto ").append(wanted.carrier()).append('\n');
     boolean first = true;
     for (Stanza stanza : stanzas) {
-      text.append("iface ").append(bridge).append(' ').append(stanza.family()).append(' ');
+      text.append("iface ")
+          .append(wanted.carrier())
+          .append(' ')
+          .append(stanza.family())
+          .append(' ');
       text.append(stanza.method()).append('\n');
       stanza.options().stream()
-          .filter(o -> !isMtu(o) && !IfupdownLinks.isLinkOption(o))
+          .filter(o -> !isMtu(o) && !ForeignLinks.isLinkOption(o))
           .forEach(o -> option(text, o));
       if (first) {
         gateway.ifPresent(address -> option(text, "gateway " + address));
-        bridge(text, bridge, wanted);
+        link(text, wanted);
         first = false;
       }
     }
     return text.toString();
+  }
+
+  private static void link(StringBuilder text, DesiredNetwork wanted) {
+    wanted
+        .bridge()
+        .ifPresentOrElse(
+            bridge -> bridge(text, bridge, wanted),
+            () -> mtu(wanted).forEach(o -> option(text, o)));
   }
 
   private static List<String> mtu(DesiredNetwork wanted) {

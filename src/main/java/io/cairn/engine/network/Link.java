@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param permanentAddress the MAC address of the hardware; a bond gives its members another
  * @param mtu in bytes
  * @param addresses those of global scope
+ * @param bonding its state as a bond, or as a member of one
  */
 record Link(
     String name,
@@ -27,7 +28,8 @@ record Link(
     String hardwareAddress,
     String permanentAddress,
     int mtu,
-    List<Subnet> addresses) {
+    List<Subnet> addresses,
+    Bonding bonding) {
   Link {
     addresses = List.copyOf(addresses);
   }
@@ -36,6 +38,38 @@ record Link(
   enum State {
     UP,
     DOWN
+  }
+
+  /**
+   * The bonding driver's view of an interface.
+   *
+   * @param mode of a bond; otherwise empty
+   * @param hasLink whether the link monitor finds a member up
+   * @param aggregator with 802.3ad, that of a member, or the active one of a bond; otherwise 0
+   */
+  record Bonding(String mode, boolean hasLink, int aggregator) {
+    static final Bonding NONE = new Bonding("", false, 0);
+  }
+
+  /** An interface that does not exist yet, or no longer. */
+  static Link absent(String name, String kind, String hardwareAddress) {
+    return new Link(
+        name,
+        0,
+        kind,
+        Optional.empty(),
+        Optional.empty(),
+        State.DOWN,
+        hardwareAddress,
+        hardwareAddress,
+        0,
+        List.of(),
+        Bonding.NONE);
+  }
+
+  /** Whether the node reported it; the kernel counts interfaces from 1. */
+  boolean exists() {
+    return index > 0;
   }
 
   boolean isBridge() {

@@ -46,6 +46,12 @@ record Netplan(SequencedMap<String, String> files) implements Configuration {
       return new Definition(section, id, entries.joined(later.entries), all);
     }
 
+    /** The same definition, without the files that only name it as a member or parent. */
+    Definition withoutLinkFiles() {
+      return new Definition(
+          section, id, entries, paths.stream().filter(path -> !LinkFiles.isOne(path)).toList());
+    }
+
     /** Whether the definition matches that interface (netplan(5), match and set-name). */
     boolean isOf(String name, String hardwareAddress) {
       if (!entries.values().containsKey("match")) {
@@ -207,6 +213,11 @@ record Netplan(SequencedMap<String, String> files) implements Configuration {
         && files.containsKey(OWN + wanted.network() + ".yaml")
         && definitionsOf(device).stream()
             .noneMatch(one -> one.entries().text("mtu").equals(wanted.mtu().map(String::valueOf)));
+  }
+
+  @Override
+  public LinkFiles links() {
+    return new NetplanLinkFiles(this);
   }
 
   @Override

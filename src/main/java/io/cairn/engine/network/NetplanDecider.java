@@ -96,7 +96,8 @@ final class NetplanDecider {
     if (config.files().containsKey(own)) {
       return renew(device);
     }
-    List<Definition> defined = definitions(device);
+    Link source = asked.source();
+    List<Definition> defined = definitions(source);
     boolean bridgeDefined =
         wanted
             .bridge()
@@ -106,17 +107,17 @@ final class NetplanDecider {
       return new Decision.Refuse(refusals.configured(describe(defined)));
     }
     if (defined.stream().anyMatch(one -> !isBare(one.entries()))) {
-      return wanted.bridge().isPresent()
-          ? takeOver(device, defined)
+      return asked.movesAddress()
+          ? takeOver(source, defined)
           : new Decision.Refuse(refusals.configured(describe(defined)));
     }
-    return device.addresses().isEmpty()
+    return source.addresses().isEmpty()
         ? asked.fresh(written(NetplanText.fresh(asked, device, defined.stream().findFirst())))
-        : new Decision.Refuse(refusals.unwritten(device, "a file in " + Netplan.DIRECTORY));
+        : new Decision.Refuse(refusals.unwritten(source, "a file in " + Netplan.DIRECTORY));
   }
 
   /** Whether the definition assigns no address. */
-  private static boolean isBare(Entries entries) {
+  static boolean isBare(Entries entries) {
     return entries.values().entrySet().stream()
         .allMatch(
             entry ->
@@ -170,7 +171,7 @@ final class NetplanDecider {
   }
 
   private Decision takeOver(Link device, List<Definition> defined) {
-    Definition one = defined.getFirst();
+    Definition one = defined.getFirst().withoutLinkFiles();
     Optional<String> obstacle =
         defined.size() > 1 || !one.isOfOne()
             ? Optional.of("'" + defined.getLast().id() + "' matches several interfaces")

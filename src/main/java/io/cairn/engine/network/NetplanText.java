@@ -23,7 +23,7 @@ final class NetplanText {
 
   static final String CLOUD_INIT_TEXT = ManagedFile.HEADER + "network: {config: disabled}\n";
 
-  private static final Text YES = Text.of("true");
+  static final Text YES = Text.of("true");
   private static final Text NO = Text.of("false");
 
   private NetplanText() {}
@@ -40,15 +40,18 @@ final class NetplanText {
     if (asked.gateway().isPresent()) {
       addressed = addressed.with("routes", new Items(List.of(route(asked.gateway().get()))));
     }
-    // as with ifupdown, the address is kept without a carrier, so that DRBD can listen on it
-    Entries port = Entries.NONE.with("optional", YES);
-    if (wanted.bridge().isEmpty()) {
-      port = port.with("ignore-carrier", YES).joined(addressed);
-    }
-    return text(asked, device, defined, port, addressed, "");
+    return text("", sections(asked, device, defined, port(wanted, addressed), addressed));
   }
 
-  /** The file of a network whose interface becomes a port: its addresses move to the bridge. */
+  // as with ifupdown, the address is kept without a carrier, so that DRBD can listen on it
+  private static Entries port(DesiredNetwork wanted, Entries addressed) {
+    Entries port = Entries.NONE.with("optional", YES);
+    return wanted.bridge().isEmpty() ? port.with("ignore-carrier", YES).joined(addressed) : port;
+  }
+
+  /**
+   * The file of a network whose NIC becomes a port or member: its addresses move to the carrier.
+   */
   static String takenOver(Decider asked, Link device, Definition defined, Set<String> moving) {
     Entries port = Entries.NONE;
     Entries moved = Entries.NONE;
@@ -64,15 +67,24 @@ final class NetplanText {
           moved.joined(
               Entries.NONE.with("routes", new Items(List.of(route(asked.gateway().get())))));
     }
-    return text(
-        asked,
-        device,
-        Optional.of(defined),
-        port.with("optional", YES),
-        moved,
+    String comment =
         TAKEN_OVER
             + String.join(", ", defined.paths())
-            + ", where the old lines stand as comments\n");
+            + ", where the old lines stand as comments\n";
+    Entries staying = port.with("optional", YES);
+    String name = asked.wanted().device().text();
+    if (device.name().equals(name)) {
+      return text(comment, sections(asked, device, Optional.of(defined), staying, moved));
+    }
+    // a member has the MTU of its bond, and the bond has this member's MAC address
+    Entries member =
+        Entries.NONE.with(
+            defined.section(), Entries.NONE.with(defined.id(), staying.without("mtu")));
+    Definition bond = new Definition("bonds", name, Entries.NONE, List.of());
+    return text(
+        comment,
+        member.joined(
+            sections(asked, device, Optional.of(bond), port(asked.wanted(), moved), moved)));
   }
 
   private static boolean isRouted(Entries entries) {
@@ -109,28 +121,26 @@ final class NetplanText {
     return Entries.NONE.with("to", Text.of("default")).with("via", Text.of(gateway.toString()));
   }
 
-  private static String text(
-      Decider asked,
-      Link device,
-      Optional<Definition> defined,
-      Entries port,
-      Entries addressed,
-      String comment) {
+  /** A file with these definitions, by section. */
+  static String text(String comment, Entries sections) {
+    Entries network = Entries.NONE.with("version", Text.of("2")).joined(sections);
+    return ManagedFile.HEADER
+        + comment
+        + NetplanYamlWriter.of(Entries.NONE.with("network", network));
+  }
+
+  private static Entries sections(
+      Decider asked, Link device, Optional<Definition> defined, Entries port, Entries addressed) {
     String section = defined.map(Definition::section).orElse("ethernets");
     String id = defined.map(Definition::id).orElse(device.name());
-    Entries network =
-        Entries.NONE
-            .with("version", Text.of("2"))
-            .with(section, Entries.NONE.with(id, withMtu(port, asked)));
+    Entries network = Entries.NONE.with(section, Entries.NONE.with(id, withMtu(port, asked)));
     if (asked.wanted().bridge().isPresent()) {
       String bridge = asked.wanted().bridge().get().text();
       network =
           network.with(
               "bridges", Entries.NONE.with(bridge, withMtu(bridge(device, id, addressed), asked)));
     }
-    return ManagedFile.HEADER
-        + comment
-        + NetplanYamlWriter.of(Entries.NONE.with("network", network));
+    return network;
   }
 
   private static Entries withMtu(Entries entries, Decider asked) {

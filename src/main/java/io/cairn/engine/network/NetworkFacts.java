@@ -4,6 +4,7 @@ import io.cairn.graph.net.IpAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The facts that one node reported about its networks.
@@ -48,11 +49,35 @@ record NetworkFacts(
     return links.stream().filter(link -> link.name().equals(name)).findFirst();
   }
 
+  /** The same facts with an interface that a change is going to create. */
+  NetworkFacts with(Link planned) {
+    List<Link> all = Stream.concat(links.stream(), Stream.of(planned)).toList();
+    return new NetworkFacts(
+        all, routes, configuration, digests, foreign, speeds, failed, forwarded, pending);
+  }
+
   /** The default route of the same family as that address. */
   Optional<Route> route(IpAddress sameFamily) {
     return routes.stream()
         .filter(route -> route.gateway().isIpv4() == sameFamily.isIpv4())
         .findFirst();
+  }
+
+  /** Whether someone else defined that bond or VLAN, so that Cairn leaves its definition alone. */
+  boolean isForeign(Link link, Configuration config) {
+    return !config.links().isOwn(link)
+        && (foreign.containsKey(link.name())
+            || config.links().foreignFile(link).isPresent()
+            || (link.exists() && config.names(link.name())));
+  }
+
+  /** The bond that is that interface, or carries that VLAN. */
+  Optional<Link> bondOf(String name) {
+    return link(name)
+        .flatMap(
+            link ->
+                link.kind().equals("vlan") ? link.lower().flatMap(this::link) : Optional.of(link))
+        .filter(Link::isBond);
   }
 
   /** The members of a bond, or the ports of a bridge. */

@@ -46,7 +46,11 @@ final class NetworkPlanner {
     List<String> tooSlow = FailedServices.tooSlow(verdict.facts());
     Condition network = Condition.node("network", node);
     if (verdict.isChanged()) {
-      NodeChange change = NodeChange.of(verdict.changes(), verdict.configured().orElseThrow());
+      NodeChange change =
+          NodeChange.of(
+              verdict.changes(),
+              verdict.configured().orElseThrow(),
+              verdict.written().orElseThrow());
       if (!tooSlow.isEmpty() && change.files().isEmpty()) {
         // the files are correct: the service brings up what is missing, or else the next plan does
         return List.of(FailedServices.start(node, tooSlow).provides(network).build());
@@ -101,8 +105,7 @@ final class NetworkPlanner {
                 Guard.that(
                     "no other change is awaiting confirmation",
                     "[ ! -e " + NetworkRollback.ARMED + " ]"));
-    for (Decision.Change part : change.parts()) {
-      String device = part.wanted().device().text();
+    for (String device : existing(change)) {
       step.guard(
           Guard.that("interface " + device + " exists", "[ -d /sys/class/net/" + device + " ]"));
     }
@@ -116,6 +119,19 @@ final class NetworkPlanner {
         .needs(Condition.node("packages", node))
         .provides(changed())
         .build();
+  }
+
+  /** The NICs and bonds that the change builds on. */
+  private static List<String> existing(NodeChange change) {
+    return change.parts().stream()
+        .map(Decision.Change::wanted)
+        .flatMap(
+            one ->
+                change.made().contains(one.nic().text())
+                    ? one.members().stream()
+                    : Stream.of(one.nic().text()))
+        .distinct()
+        .toList();
   }
 
   private List<String> removedFloatingIps(NodeChange change) {

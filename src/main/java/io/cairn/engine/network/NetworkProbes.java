@@ -74,6 +74,7 @@ final class NetworkProbes {
           .withShell("cloudInit", NetplanText.CLOUD_INIT)
           .withShell("hidden", NetplanFile.HIDDEN)
           .withShell("ownPrefix", Networkd.OWN)
+          .withShell("fallbackPrefix", Networkd.FALLBACK)
           .text();
 
   // With br_netfilter, bridged frames pass through the FORWARD chain (ip-sysctl,

@@ -8,6 +8,7 @@ import io.cairn.graph.net.Subnet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The findings that refuse a network on a node and leave the decision to the user. */
 final class NetworkRefusals {
@@ -36,23 +37,27 @@ final class NetworkRefusals {
   private static String mtus(NetworkFacts facts, DesiredNetwork wanted) {
     return wanted.interfaces().stream()
         .flatMap(name -> facts.link(name).stream())
+        .filter(Link::exists)
         .map(link -> Integer.toString(link.mtu()))
         .distinct()
-        .collect(Collectors.joining("/", " and MTU ", ""));
+        .reduce((first, second) -> first + "/" + second)
+        .map(all -> " and MTU " + all)
+        .orElse("");
   }
 
   private Finding error(Code code) {
     return Finding.error(code).at(Location.on(node, wanted.network()));
   }
 
-  Finding missing(NetworkFacts facts) {
+  Finding missing(NetworkFacts facts, String device) {
     String there =
         facts.links().stream()
+            .filter(Link::exists)
             .map(Link::name)
             .filter(name -> !name.equals("lo"))
             .collect(Collectors.joining(", "));
     return error(Code.NET_INTERFACE_MISSING)
-        .saw("only " + there, wanted.device().text())
+        .saw("only " + there, device)
         .because(
             "The network cannot be configured without its interface.",
             "Correct 'interface' in the cluster file, or install and name the NIC:\n  ip"
@@ -90,6 +95,43 @@ final class NetworkRefusals {
                     : "."));
   }
 
+  /** The refusal if no supported tool, or another than that one, manages these interfaces. */
+  Optional<Finding> unmanaged(
+      Optional<Configuration> config, NetworkFacts facts, List<String> devices) {
+    Optional<String> other =
+        devices.stream()
+            .flatMap(name -> Stream.ofNullable(facts.foreign().get(name)))
+            .filter(tool -> !config.map(Configuration::program).equals(Optional.of(tool)))
+            .findFirst();
+    return config.isEmpty() || other.isPresent() ? Optional.of(manager(other)) : Optional.empty();
+  }
+
+  Finding link(String why) {
+    return error(Code.NET_CANNOT_LINK)
+        .saw(why, wanted.shown())
+        .because(
+            "Cairn does not know the purpose of the existing configuration.",
+            "Change that configuration on the node, or correct 'interface', 'bond', 'vlan' or 'mtu' in the cluster file.");
+  }
+
+  Finding mode(Link bond) {
+    return error(Code.NET_BOND_DIFFERS)
+        .saw(bond.name() + " has the mode " + bond.bonding().mode(), wanted.shown())
+        .because(
+            "The mode must change together with the switch ports, and only an empty bond can change it.",
+            "Correct the cluster file; or change the mode in the node's network configuration, and reboot the node.");
+  }
+
+  Finding member(Link member) {
+    return error(Code.NET_BOND_DIFFERS)
+        .saw(member.name() + " is also a member of " + wanted.nic(), wanted.shown())
+        .because(
+            "Cairn does not remove a member, which may be the only one that works.",
+            "Add the NIC to 'members', or remove it from the bond:\n  ip link set dev "
+                + member.name()
+                + " nomaster");
+  }
+
   Finding unreadable(String file) {
     return error(Code.NET_CANNOT_BRIDGE)
         .at(Location.of(node).named(node + ":" + file))
@@ -122,8 +164,8 @@ final class NetworkRefusals {
     return error(Code.NET_CONFIGURED_DIFFERENTLY)
         .saw(file + " does not set the declared MTU", wanted.shown())
         .because(
-            "Cairn does not regenerate settings that it has moved to a bridge.",
-            "Set the MTU of both the NIC and the bridge in that file, and apply again; or remove 'mtu' from the cluster file.");
+            "Cairn does not regenerate settings that it has moved to a bridge or bond.",
+            "Set the MTU of every interface in that file, and apply again; or remove 'mtu' from the cluster file.");
   }
 
   Finding unwritten(Link device, String files) {
@@ -191,8 +233,8 @@ final class NetworkRefusals {
                 + " that has the same meaning on "
                 + wanted.carrier())
         .because(
-            "A partially working network is worse than one without a bridge.",
-            "Create the bridge manually, so that 'ip address' shows "
+            "A partially working network is worse than one without a bridge or bond.",
+            "Create the bridge or bond manually, so that 'ip address' shows "
                 + wanted.shown()
                 + ", and apply again.");
   }

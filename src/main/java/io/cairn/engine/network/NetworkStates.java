@@ -6,6 +6,7 @@ import io.cairn.engine.NodeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The state of a node's networks, for {@code status}. */
 final class NetworkStates {
@@ -27,7 +28,7 @@ final class NetworkStates {
               "network " + wanted.network(),
               health(decider),
               decider.fits()
-                  ? wanted.shown() + speed(wanted, verdict.facts())
+                  ? wanted.shown() + speed(wanted, verdict.facts()) + lost(wanted, verdict.facts())
                   : NetworkRefusals.shown(verdict.facts(), wanted),
               findings));
     }
@@ -36,10 +37,11 @@ final class NetworkStates {
   }
 
   private static Health health(Decider decider) {
-    if (!decider.isConnected()) {
+    Optional<BondHealth> bond = BondHealth.of(decider.wanted(), decider.facts());
+    if (!decider.isConnected() || bond.filter(one -> one.working().isEmpty()).isPresent()) {
       return Health.FAILED;
     }
-    if (!decider.fits()) {
+    if (!decider.fits() || bond.filter(one -> !one.lost().isEmpty()).isPresent()) {
       return Health.DEGRADED;
     }
     return switch (decider.facts().pending()) {
@@ -52,5 +54,12 @@ final class NetworkStates {
     return Optional.ofNullable(facts.speeds().get(wanted.device().text()))
         .map(speed -> ", " + speed + " Mb/s")
         .orElse("");
+  }
+
+  private static String lost(DesiredNetwork wanted, NetworkFacts facts) {
+    return BondHealth.of(wanted, facts).stream()
+        .flatMap(bond -> bond.lost().stream())
+        .map(member -> "; " + member)
+        .collect(Collectors.joining());
   }
 }

@@ -1,13 +1,16 @@
 package io.cairn.engine.network;
 
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.shell.Shell;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The configuration of systemd-networkd on a node where no other tool generates it.
@@ -24,6 +27,9 @@ record Networkd(SequencedMap<String, String> files, Map<String, String> applied)
 
   /** The name prefix of Cairn's own files there. */
   static final String OWN = DIRECTORY + "/05-cairn-";
+
+  /** The name prefix of the files for a VLAN's parent that no other file configures. */
+  static final String FALLBACK = DIRECTORY + "/06-cairn-";
 
   // otherwise a port stays attached to a bridge that is gone: unchanged files are not reread (seen
   // with systemd 252)
@@ -42,15 +48,34 @@ record Networkd(SequencedMap<String, String> files, Map<String, String> applied)
     return new Networkd(changed, applied);
   }
 
-  /** The effective file for that interface, with its drop-ins; empty if there is none. */
+  /** The same configuration with files rewritten. */
+  Networkd with(Map<String, String> written) {
+    SequencedMap<String, String> changed = new LinkedHashMap<>(files);
+    changed.putAll(written);
+    return new Networkd(changed, applied);
+  }
+
+  /** Whether the interface's file has more than link settings. */
+  boolean isConfigured(String device) {
+    return of(device).stream()
+        .flatMap(file -> file.sections().stream())
+        .anyMatch(section -> !Set.of("Match", "Link").contains(section.name()));
+  }
+
+  /**
+   * The effective file for that interface, with its drop-ins; empty if there is none. The files of
+   * {@link LinkFiles} do not count.
+   */
   Optional<NetworkdFile> of(String device) {
     return Optional.ofNullable(applied.get(device))
+        .filter(path -> !LinkFiles.isOne(path) && !path.startsWith(FALLBACK))
         .map(
             path -> {
               StringBuilder text = new StringBuilder(files.getOrDefault(path, ""));
               String directory = "/" + path.substring(path.lastIndexOf('/') + 1) + ".d/";
               files.entrySet().stream()
-                  .filter(file -> file.getKey().contains(directory))
+                  .filter(
+                      file -> file.getKey().contains(directory) && !LinkFiles.isOne(file.getKey()))
                   .forEach(file -> text.append('\n').append(file.getValue()));
               return NetworkdFile.parse(text.toString());
             });
@@ -63,7 +88,10 @@ record Networkd(SequencedMap<String, String> files, Map<String, String> applied)
 
   @Override
   public boolean isOwn(String path) {
-    return path.startsWith(OWN) || NetworkdWait.PATHS.contains(path);
+    return path.startsWith(OWN)
+        || path.startsWith(FALLBACK)
+        || LinkFiles.isOne(path)
+        || NetworkdWait.PATHS.contains(path);
   }
 
   @Override
@@ -94,6 +122,11 @@ record Networkd(SequencedMap<String, String> files, Map<String, String> applied)
   }
 
   @Override
+  public LinkFiles links() {
+    return new NetworkdLinkFiles(this);
+  }
+
+  @Override
   public Decision persist(Decider asked) {
     return new NetworkdDecider(asked, this).persist();
   }
@@ -118,7 +151,14 @@ record Networkd(SequencedMap<String, String> files, Map<String, String> applied)
 
   @Override
   public String after(NodeChange change) {
-    return (change.files().isEmpty() ? TOUCH : "") + NetworkdCommands.after(change);
+    return (change.files().isEmpty() ? TOUCH + touchVlans() : "") + NetworkdCommands.after(change);
+  }
+
+  private String touchVlans() {
+    return files.keySet().stream()
+        .filter(path -> LinkFiles.isOne(path) && path.endsWith(".conf"))
+        .map(path -> "touch -- " + Shell.quote(path) + "\n")
+        .collect(Collectors.joining());
   }
 
   @Override

@@ -27,11 +27,18 @@ final class NetworkdCommands {
     String names = String.join(" ", change.up());
     String reload =
         change.files().isEmpty()
-            ? "networkctl reload\nnetworkctl reconfigure " + names
+            ? "networkctl reload\nnetworkctl reconfigure " + reloaded(change)
             : RENEW + "\nnetworkctl reload";
     return Stream.concat(
             Stream.of(reload), change.parts().stream().map(part -> await(part.wanted(), names)))
         .collect(Collectors.joining("\n"));
+  }
+
+  // a new VLAN appears only after its parent is configured
+  private static String reloaded(NodeChange change) {
+    return change.up().stream()
+        .filter(name -> !change.made().contains(name) || !change.kindOfNew(name).equals("vlan"))
+        .collect(Collectors.joining(" "));
   }
 
   private static String await(DesiredNetwork wanted, String names) {
@@ -59,8 +66,7 @@ final class NetworkdCommands {
     Stream<String> lines =
         Stream.of(
                 former.stream().map(name -> "  ip link set dev " + name + " nomaster"),
-                change.made().stream()
-                    .map(name -> "  ip link delete dev " + name + " type bridge 2> /dev/null"),
+                change.deletions(),
                 former.stream()
                     .map(name -> "  ip address flush dev " + name + " scope global 2> /dev/null"),
                 Stream.of("  " + RENEW, "  networkctl reload"),

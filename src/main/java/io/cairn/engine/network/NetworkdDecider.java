@@ -70,7 +70,7 @@ final class NetworkdDecider {
 
   Decision persist() {
     Link device = facts.link(wanted.device().text()).orElseThrow();
-    return isConfigured(device.name())
+    return config.isConfigured(device.name())
         ? new Decision.Refuse(refusals.configured(describe()))
         : new Decision.Persist(config.with(NetworkdText.fresh(asked, device), wanted));
   }
@@ -79,24 +79,15 @@ final class NetworkdDecider {
     if (config.files().containsKey(own)) {
       return renew(device);
     }
-    if (isConfigured(device.name())) {
-      return wanted.bridge().isPresent() && !isConfigured(wanted.carrier().text())
-          ? takeOver(device)
+    Link source = asked.source();
+    if (config.isConfigured(source.name())) {
+      return asked.movesAddress() && !config.isConfigured(wanted.carrier().text())
+          ? takeOver(source)
           : new Decision.Refuse(refusals.configured(describe()));
     }
-    return device.addresses().isEmpty()
+    return source.addresses().isEmpty()
         ? asked.fresh(config.with(NetworkdText.fresh(asked, device), wanted))
-        : new Decision.Refuse(refusals.unwritten(device, "a file in " + Networkd.DIRECTORY));
-  }
-
-  private boolean isConfigured(String device) {
-    return config
-        .of(device)
-        .filter(
-            file ->
-                file.sections().stream()
-                    .anyMatch(section -> !Set.of("Match", "Link").contains(section.name())))
-        .isPresent();
+        : new Decision.Refuse(refusals.unwritten(source, "a file in " + Networkd.DIRECTORY));
   }
 
   /** Cairn's own file exists, but the node differs from it. */
@@ -128,6 +119,7 @@ final class NetworkdDecider {
     Optional<String> obstacle =
         BridgeTakeover.obstacle(device, wanted, facts)
             .or(() -> obstacle(before))
+            .or(() -> linkSetting(device, before))
             .or(() -> order(path));
     return obstacle.isPresent()
         ? new Decision.Refuse(refusals.takeover(path, obstacle.get()))
@@ -144,6 +136,16 @@ final class NetworkdDecider {
                 .filter(setting -> STACKING.contains(NetworkdFile.key(setting))))
         .findFirst()
         .map(what -> "'" + what + "' may have a different meaning on a bridge");
+  }
+
+  /** All members of a bond share one file, which has no place for the settings of one. */
+  private Optional<String> linkSetting(Link device, NetworkdFile before) {
+    return before.settings("Link").stream()
+        .filter(_ -> wanted.members().contains(device.name()))
+        .filter(
+            setting -> !Set.of("MTUBytes", "RequiredForOnline").contains(NetworkdFile.key(setting)))
+        .findFirst()
+        .map(setting -> "'" + setting + "' may have a different meaning on a bond");
   }
 
   private static Optional<String> order(String path) {

@@ -19,7 +19,7 @@ final class NetworkdText {
   private static final String MTU = "MTUBytes=";
 
   // see NetworkdWait
-  private static final Section OPTIONAL = new Section("Link", List.of("RequiredForOnline=no"));
+  static final Section OPTIONAL = new Section("Link", List.of("RequiredForOnline=no"));
 
   private NetworkdText() {}
 
@@ -31,7 +31,9 @@ final class NetworkdText {
     return files(asked, device, List.of(), List.of(new Section("Network", settings)), "");
   }
 
-  /** The files of a network whose interface becomes a port: its addresses move to the bridge. */
+  /**
+   * The files of a network whose NIC becomes a port or member: its addresses move to the carrier.
+   */
   static SequencedMap<String, String> takenOver(
       Decider asked, Link device, NetworkdFile before, String path) {
     List<Section> port = new ArrayList<>();
@@ -69,6 +71,7 @@ final class NetworkdText {
       Decider asked, Link device, List<Section> hardware, List<Section> addressed, String comment) {
     String own = Networkd.OWN + asked.wanted().network() + "-";
     String carrier = asked.wanted().carrier().text();
+    String port = asked.wanted().device().text();
     SequencedMap<String, String> files = new LinkedHashMap<>();
     List<Section> sections = new ArrayList<>();
     List<Section> mtu =
@@ -88,12 +91,12 @@ final class NetworkdText {
                           "Kind=bridge",
                           "MACAddress=" + device.hardwareAddress())),
                   new Section("Bridge", List.of("STP=no", "ForwardDelaySec=0")))));
-      sections.add(new Section("Match", List.of("Name=" + device.name())));
+      sections.add(new Section("Match", List.of("Name=" + port)));
       sections.addAll(hardware);
       sections.addAll(mtu);
       sections.add(OPTIONAL);
       sections.add(new Section("Network", List.of("Bridge=" + carrier)));
-      files.put(own + device.name() + ".network", text("", sections));
+      files.put(own + port + ".network", text("", sections));
       sections.clear();
     }
     sections.add(new Section("Match", List.of("Name=" + carrier)));
@@ -105,7 +108,7 @@ final class NetworkdText {
     return files;
   }
 
-  private static String text(String comment, List<Section> sections) {
+  static String text(String comment, List<Section> sections) {
     return ManagedFile.HEADER + comment + new NetworkdFile(sections).text();
   }
 }

@@ -56,6 +56,8 @@ final class NetworkdWait {
       all.addAll(List.of(matcher.group(1).split(" ")));
     }
     all.removeIf(one -> one.equals(carrier) || one.startsWith(carrier + "/"));
+    // the address may have moved from a NIC to a bond
+    network.address().ifPresent(own -> all.removeIf(one -> one.endsWith("/" + own.address())));
     all.add(carrier + network.address().map(own -> "/" + own.address()).orElse(""));
     // $ and % are special in a unit file (systemd.service(5), systemd.unit(5))
     return ManagedFile.HEADER

@@ -5,6 +5,7 @@ import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.shell.Script;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  * @param files the files afterwards; Cairn's own first
  * @param down the interfaces to take down first, with their current configuration
  * @param up the interfaces to bring up afterwards; a bridge after its port
- * @param made the new bridges
+ * @param made the new bonds, VLANs and bridges
  */
 record NodeChange(
     List<Decision.Change> parts,
@@ -34,8 +35,7 @@ record NodeChange(
   }
 
   /** Joins the changes for single networks; {@code before} is the configuration as surveyed. */
-  static NodeChange of(List<Decision.Change> parts, Configuration before) {
-    Configuration after = parts.getLast().config();
+  static NodeChange of(List<Decision.Change> parts, Configuration before, Configuration after) {
     return new NodeChange(
         parts,
         after,
@@ -57,7 +57,30 @@ record NodeChange(
                 (after.isOwn(path) ? own : others).add(after.file(path, text));
               }
             });
+    // netplan's check of a file needs the definitions that the file refers to
+    own.sort(Comparator.comparing(file -> !LinkFiles.isOne(file.path())));
     return Stream.concat(own.stream(), others.stream()).toList();
+  }
+
+  /** The rollback commands that delete the new interfaces. */
+  Stream<String> deletions() {
+    return made.stream()
+        .map(
+            name ->
+                "  ip link delete dev %s type %s 2> /dev/null".formatted(name, kindOfNew(name)));
+  }
+
+  /** The kind of an interface in {@link #made}, as ip-link(8) names it. */
+  String kindOfNew(String name) {
+    for (Decision.Change part : parts) {
+      if (part.wanted().nic().text().equals(name)) {
+        return "bond";
+      }
+      if (part.wanted().device().text().equals(name)) {
+        return "vlan";
+      }
+    }
+    return "bridge";
   }
 
   Effect effect() {

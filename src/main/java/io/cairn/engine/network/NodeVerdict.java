@@ -54,23 +54,16 @@ record NodeVerdict(
 
   private static NodeVerdict of(Context context, NodeName node, NetworkFacts facts) {
     List<DesiredNetwork> wanted = DesiredNetwork.of(context.cluster(), node);
-    List<Decision.Change> changes = new ArrayList<>();
     List<Finding> findings = new ArrayList<>();
-    Optional<Configuration> config = facts.configuration();
-    for (DesiredNetwork one : wanted) {
+    NodeDecisions decisions = new NodeDecisions(node, facts, findings);
+    for (DesiredNetwork one : NodeDecisions.inOrder(wanted)) {
       NetworkRefusals refusals = new NetworkRefusals(node, one);
       conflict(context, node, one).map(refusals::conflict).ifPresent(findings::add);
       otherRoute(one, facts).map(refusals::otherRoute).ifPresent(findings::add);
-      switch (new Decider(one, facts, refusals).decide(config)) {
-        case Decision.Fits _ -> {}
-        case Decision.Persist(var persistent) -> config = Optional.of(persistent);
-        case Decision.Change change -> {
-          changes.add(change);
-          config = Optional.of(change.config());
-        }
-        case Decision.Refuse(var finding) -> findings.add(finding);
-      }
+      decisions.decide(one);
     }
+    List<Decision.Change> changes = decisions.changes();
+    findings.addAll(BondHealth.findings(node, wanted, facts));
     findings.addAll(FailedServices.findings(node, facts));
     for (DesiredNetwork one : wanted) {
       cutOff(context, node, one, facts).ifPresent(findings::add);
@@ -78,7 +71,8 @@ record NodeVerdict(
     if (!changes.isEmpty() && facts.pending() == NetworkFacts.Pending.CONFIRMATION) {
       findings.add(new NetworkRefusals(node, wanted.getFirst()).pending());
     }
-    return new NodeVerdict(node, facts, wanted, facts.configuration(), config, changes, findings);
+    return new NodeVerdict(
+        node, facts, wanted, facts.configuration(), decisions.config(), changes, findings);
   }
 
   /** The finding that the firewall blocks the traffic of guests on the network's bridge. */
@@ -104,11 +98,7 @@ record NodeVerdict(
     }
     IpAddress own = wanted.address().get().address();
     return context.derived().of(Holders.class, "", () -> Holders.of(context)).of(own).stream()
-        .filter(
-            holder ->
-                !holder.node().equals(node)
-                    || (!holder.link().equals(wanted.device().text())
-                        && !holder.link().equals(wanted.carrier().text())))
+        .filter(holder -> !holder.node().equals(node) || !wanted.owns(holder.link()))
         .findFirst()
         .map(holder -> holder.link() + " of " + holder.node());
   }
@@ -139,12 +129,6 @@ record NodeVerdict(
 
   private static Optional<NetworkFacts.Route> otherRoute(
       DesiredNetwork wanted, NetworkFacts facts) {
-    return wanted
-        .gateway()
-        .flatMap(facts::route)
-        .filter(
-            route ->
-                !route.device().equals(wanted.device().text())
-                    && !route.device().equals(wanted.carrier().text()));
+    return wanted.gateway().flatMap(facts::route).filter(route -> !wanted.owns(route.device()));
   }
 }

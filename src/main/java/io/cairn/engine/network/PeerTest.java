@@ -11,11 +11,15 @@ import java.util.stream.Collectors;
 
 /**
  * The test, before a change is confirmed, that the switches carry a network's frames. A switch
- * without jumbo frames passes a small ping, and stalls replication.
+ * without jumbo frames passes a small ping, and stalls replication; a VLAN or LACP may be missing
+ * on a port.
  */
 record PeerTest(List<NodeVerdict> verdicts) {
   // a try takes up to 3 seconds, and the spanning tree protocol blocks a new port for 30
   private static final int TRIES = 15;
+
+  /** The packet size without a declared MTU, in bytes; any link carries it. */
+  private static final int SMALL = 128;
 
   /**
    * The guard; empty if there is nothing to test, or no other node has the network as declared.
@@ -23,7 +27,9 @@ record PeerTest(List<NodeVerdict> verdicts) {
    * @param changed the nodes whose changes are confirmed before this guard runs
    */
   Optional<Guard> guard(NodeName node, DesiredNetwork wanted, List<NodeName> changed) {
-    if (wanted.address().isEmpty() || wanted.mtu().isEmpty()) {
+    boolean needsSwitch =
+        wanted.mtu().isPresent() || wanted.vlan().isPresent() || wanted.bond().isPresent();
+    if (wanted.address().isEmpty() || !needsSwitch) {
       return Optional.empty();
     }
     List<IpAddress> peers =
@@ -31,7 +37,9 @@ record PeerTest(List<NodeVerdict> verdicts) {
             .filter(other -> !other.node().equals(node))
             .flatMap(other -> ready(other, wanted.network(), changed).stream())
             .toList();
-    return peers.isEmpty() ? Optional.empty() : Optional.of(guard(peers, wanted.mtu().get()));
+    return peers.isEmpty()
+        ? Optional.empty()
+        : Optional.of(guard(peers, wanted.mtu().orElse(SMALL)));
   }
 
   private static Optional<IpAddress> ready(
@@ -55,7 +63,7 @@ record PeerTest(List<NodeVerdict> verdicts) {
           tries=0
           until ping -q -c 1 -W 2 -M 'do' -s %d "$peer" > /dev/null 2>&1; do
             tries=$((tries + 1))
-            [ "$tries" -lt %d ] || { echo "$peer does not answer: check the cables, and the MTU and VLANs of the switch ports"; exit 1; }
+            [ "$tries" -lt %d ] || { echo "$peer does not answer: check the cables, and the MTU, VLANs and LACP of the switch ports"; exit 1; }
             sleep 1
           done
         done"""

@@ -1,5 +1,6 @@
 /**
- * The networks of the nodes: an address on an interface, a bridge over it, the default route.
+ * The networks of the nodes: a bond, a VLAN, an address on an interface, a bridge over it, the
+ * default route.
  *
  * <p>The tool that configures a node's interfaces is represented by a {@link
  * io.cairn.engine.network.Configuration}: ifupdown 0.8.41 to 0.8.44 (not ifupdown2), netplan.io
@@ -23,7 +24,7 @@
  * before an interface comes up. If a file cannot be restored, the changed network stays, and the
  * timer tries again.
  *
- * <p>The engine refuses (findings {@code NET-01} to {@code NET-11}, of which some only warn)
+ * <p>The engine refuses (findings {@code NET-01} to {@code NET-14}, of which some only warn)
  * interfaces that are missing, addresses in use elsewhere, networks managed by NetworkManager, and
  * configuration that it does not understand well enough to move.
  */

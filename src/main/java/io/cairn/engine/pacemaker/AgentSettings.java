@@ -49,10 +49,10 @@ record AgentSettings(Members members, NodeName node, Engines engines) {
   }
 
   private String networks(Layer.Drbd resource) {
-    // the NIC itself: a bridge has carrier as long as one guest is on it
+    // the NIC, bond or VLAN itself: a bridge has carrier as long as one guest is on it
     return "interfaces=%s addresses=%s"
         .formatted(
-            words(clientNetworks(resource).map(each -> each.deviceOn(node))),
+            words(clientNetworks(resource).map(each -> each.linkOn(node))),
             words(pinged(resource)));
   }
 

@@ -125,6 +125,7 @@ record FirstBootScripts(
                     address @address@
                 @gateway@INTERFACES
                 echo @name@=@name@ >> /run/network/ifstate
+                echo @name@ > /run/network/ifstate.@name@
                 """)
             .withShell("name", nic.name())
             .withShell("family", address.address().isIpv4() ? "inet" : "inet6")

@@ -1,5 +1,6 @@
 package io.cairn.provider.lab;
 
+import io.cairn.graph.Bond;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DevicePath;
 import io.cairn.graph.Layer;
@@ -53,7 +54,9 @@ final class LabVmSpecs {
       List<LabVmSpec.Card> nics = new ArrayList<>();
       for (List<Network> onNic : byNic(networks, node.name())) {
         NetworkName segment = Objects.requireNonNull(segments.get(onNic.getFirst().name()));
-        nics.add(nic(onNic, node, number, segment, nics.size()));
+        for (InterfaceName name : nicsOf(onNic.getFirst(), node.name())) {
+          nics.add(nic(name, onNic, node, new Port(number, segment, nics.size())));
+        }
       }
       vms.add(
           new LabVmSpec(
@@ -127,18 +130,35 @@ final class LabVmSpecs {
     return segments;
   }
 
+  /** The members of the network's bond, or else its NIC. */
+  private static List<InterfaceName> nicsOf(Network network, NodeName node) {
+    return network.bondOn(node).map(Bond::members).orElse(List.of(network.deviceOn(node)));
+  }
+
+  /**
+   * The network of the SSH address that an installer leaves on that NIC. An installer configures no
+   * VLAN, and only the first member of a bond.
+   */
+  private static Optional<Network> home(List<Network> networks, Node node, InterfaceName nic) {
+    return networks.stream()
+        .filter(
+            network ->
+                network.vlan().isEmpty() && nicsOf(network, node.name()).getFirst().equals(nic))
+        .filter(network -> node.ssh().address().filter(network.subnet()::contains).isPresent())
+        .findFirst();
+  }
+
+  private record Port(int nodeNumber, NetworkName segment, int segmentNumber) {}
+
   private static LabVmSpec.Card nic(
-      List<Network> networks, Node node, int nodeNumber, NetworkName segment, int segmentNumber) {
+      InterfaceName name, List<Network> networks, Node node, Port port) {
+    Optional<Network> home = home(networks, node, name);
     Optional<IpAddress> reachedBy = node.ssh().address();
-    Optional<Network> home =
-        networks.stream()
-            .filter(network -> reachedBy.filter(network.subnet()::contains).isPresent())
-            .findFirst();
     return new LabVmSpec.Card(
-        segment,
-        segmentNumber,
-        networks.getFirst().deviceOn(node.name()),
-        "52:54:01:00:%02x:%02x".formatted(nodeNumber, segmentNumber),
+        port.segment(),
+        port.segmentNumber(),
+        name,
+        "52:54:01:00:%02x:%02x".formatted(port.nodeNumber(), port.segmentNumber()),
         home.flatMap(network -> reachedBy.map(ip -> new Subnet(ip, network.subnet().prefix()))),
         home.flatMap(Network::gateway));
   }

@@ -144,7 +144,7 @@ public record Stacks(Cluster cluster, Optional<LiveState> live, Glyphs glyphs) {
   private String nics(Network network, Layer.Drbd drbd) {
     return cluster.nodesOf(drbd).stream()
         .filter(network::isOn)
-        .map(node -> network.deviceOn(node).text())
+        .map(node -> network.linkOn(node).text())
         .distinct()
         .collect(Collectors.joining("/"));
   }

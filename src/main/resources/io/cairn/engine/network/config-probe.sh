@@ -10,7 +10,7 @@ if [ -d /run/systemd/netif ] && systemctl --quiet is-active systemd-networkd.ser
   else
     echo 'with networkd'
     set -- "$@" $(sed -n 's/^NETWORK_FILE=//p' /run/systemd/netif/links/* | sort -u | grep -v @ownPrefix@)
-    set -- "$@" /etc/systemd/network/*.network.d/*.conf @ownPrefix@*
+    set -- "$@" /etc/systemd/network/*.network.d/*.conf @ownPrefix@* @fallbackPrefix@*
   fi
   set -- "$@" @waitFiles@ @cloudInit@
 fi

@@ -7,22 +7,34 @@ final class LinkJson {
   /**
    * One interface.
    *
-   * @param words its name, then {@code bridge} or {@code bond}, {@code :MASTER}, {@code mtu=BYTES}
-   *     or addresses with prefix length
+   * @param words its name, then {@code bridge} or {@code bond}, {@code @PARENT} for a VLAN, {@code
+   *     :MASTER}, {@code mtu=BYTES}, {@code mac=INDEX} for the MAC address of another interface,
+   *     {@code no-link} for a failed member, or addresses with prefix length
    */
   static String of(int index, String words) {
     String name = words.split(" ")[0];
     StringBuilder addresses = new StringBuilder();
-    String kind = "";
-    String master = "";
+    StringBuilder more = new StringBuilder();
+    String info = "\"info_slave_data\":{\"mii_status\":\"UP\"}";
     String mtu = "1500";
+    String mac = Integer.toString(index);
     for (String word : words.substring(name.length()).strip().split(" ")) {
-      if (word.equals("bridge") || word.equals("bond")) {
-        kind = ",\"linkinfo\":{\"info_kind\":\"" + word + "\"}";
+      if (word.equals("bridge")) {
+        info = "\"info_kind\":\"bridge\"";
+      } else if (word.equals("bond")) {
+        info = "\"info_kind\":\"bond\",\"info_data\":{\"mode\":\"active-backup\"}";
+      } else if (word.equals("no-link")) {
+        info = info.replace("UP", "DOWN");
+      } else if (word.startsWith("@")) {
+        info = "\"info_kind\":\"vlan\"";
+        more.append(",\"link\":\"" + word.substring(1) + "\"");
       } else if (word.startsWith(":")) {
-        master = ",\"master\":\"" + word.substring(1) + "\"";
+        more.append(",\"master\":\"" + word.substring(1) + "\"");
       } else if (word.startsWith("mtu=")) {
         mtu = word.substring(4);
+      } else if (word.startsWith("mac=")) {
+        mac = word.substring(4);
+        more.append(",\"permaddr\":\"02:00:00:00:00:0" + index + "\"");
       } else if (!word.isEmpty()) {
         String[] parts = word.split("/");
         addresses.append(addresses.isEmpty() ? "" : ",");
@@ -31,7 +43,7 @@ final class LinkJson {
                 .formatted(parts[0], parts[1]));
       }
     }
-    return "{\"ifindex\":%1$d,\"ifname\":\"%2$s\",\"address\":\"02:00:00:00:00:0%1$d\",\"flags\":[\"BROADCAST\",\"UP\"]%3$s%4$s,\"mtu\":%6$s,\"addr_info\":[%5$s]}"
-        .formatted(index, name, master, kind, addresses, mtu);
+    return "{\"ifindex\":%d,\"ifname\":\"%s\",\"address\":\"02:00:00:00:00:0%s\",\"flags\":[\"BROADCAST\",\"UP\"]%s,\"linkinfo\":{%s},\"mtu\":%s,\"addr_info\":[%s]}"
+        .formatted(index, name, mac, more, info, mtu, addresses);
   }
 }

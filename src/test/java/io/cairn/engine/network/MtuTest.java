@@ -86,7 +86,7 @@ class MtuTest {
         .with(NetworkdNodes.ENGINE);
   }
 
-  private static void files(NodeFactsBuilder node, Tool tool, Map<String, String> files) {
+  static void files(NodeFactsBuilder node, Tool tool, Map<String, String> files) {
     NetworkdNodes.files(node, "with " + tool.word(), files);
     node.reply(
         NetworkProbes.MANAGERS, "networkd 2 configured\nnetworkd-file 2 " + tool.path + "\n");

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The rules for bonds and VLANs in ifupdown's files, whoever wrote them. */
-final class IfupdownLinks {
-  private IfupdownLinks() {}
+/** The rules for changing a bond or VLAN that the administrator defined in ifupdown's files. */
+final class ForeignLinks {
+  private ForeignLinks() {}
 
   /**
    * Whether the option defines a bond or VLAN, for the hooks of the packages ifenslave and vlan.
@@ -57,7 +57,7 @@ final class IfupdownLinks {
     return config.filesOf(device.name()).stream().anyMatch(file -> !config.isOwn(file.path()))
         || config.ifaces(device.name()).stream()
             .flatMap(stanza -> stanza.options().stream())
-            .anyMatch(IfupdownLinks::isLinkOption);
+            .anyMatch(ForeignLinks::isLinkOption);
   }
 
   private static boolean joinsItself(String member, Ifupdown config) {

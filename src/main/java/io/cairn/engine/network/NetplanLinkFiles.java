@@ -1,0 +1,96 @@
+package io.cairn.engine.network;
+
+import io.cairn.engine.network.Netplan.Definition;
+import io.cairn.engine.network.YamlValue.Entries;
+import io.cairn.engine.network.YamlValue.Items;
+import io.cairn.engine.network.YamlValue.Text;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Bonds and VLANs for netplan (netplan(5), "bonds" and "vlans"). A file also names the interfaces
+ * below its own, because netplan resolves an ID only within the files that it has read so far.
+ */
+record NetplanLinkFiles(Netplan config) implements LinkFiles {
+  // see NetworkdWait
+  private static final Entries OPTIONAL = Entries.NONE.with("optional", NetplanText.YES);
+
+  private static String path(Link link) {
+    return Netplan.OWN + LinkFiles.name(link) + ".yaml";
+  }
+
+  @Override
+  public boolean isOwn(Link link) {
+    return config.files().containsKey(path(link));
+  }
+
+  @Override
+  public Optional<String> foreignFile(Link link) {
+    return config.definitionsOf(link).stream()
+        .flatMap(one -> one.paths().stream())
+        .filter(path -> !config.isOwn(path))
+        .findFirst();
+  }
+
+  @Override
+  public boolean isInUse(Link nic) {
+    return !config.definitionsOf(nic).stream()
+        .map(Definition::entries)
+        .allMatch(NetplanDecider::isBare);
+  }
+
+  @Override
+  public boolean isShared(Link nic) {
+    return !config.definitionsOf(nic).stream().allMatch(Definition::isOfOne);
+  }
+
+  @Override
+  public Configuration withBond(DesiredNetwork wanted, Link bond, List<Link> members) {
+    Entries sections = Entries.NONE;
+    for (Link member : members) {
+      sections = sections.joined(definition(member, OPTIONAL));
+    }
+    Entries settings =
+        lower(wanted)
+            .with("macaddress", new Text(bond.hardwareAddress(), false))
+            .with(
+                "interfaces",
+                new Items(members.stream().<YamlValue>map(member -> Text.of(id(member))).toList()))
+            .with(
+                "parameters",
+                Entries.NONE
+                    .with("mode", Text.of(wanted.bond().orElseThrow().mode().word()))
+                    .with("mii-monitor-interval", Text.of(Integer.toString(MONITOR_MILLISECONDS))));
+    return config.with(
+        path(bond), NetplanText.text("", sections.joined(definition(bond, settings))));
+  }
+
+  @Override
+  public Configuration withVlan(DesiredNetwork wanted, Link vlan, Link parent) {
+    Entries below =
+        definition(parent, foreignFile(parent).isEmpty() ? lower(wanted) : Entries.NONE);
+    Entries settings =
+        OPTIONAL
+            .with("id", Text.of(wanted.vlan().orElseThrow().toString()))
+            .with("link", Text.of(id(parent)));
+    return config.with(path(vlan), NetplanText.text("", below.joined(definition(vlan, settings))));
+  }
+
+  /** The settings of a NIC or bond, which must be configured even without a carrier. */
+  private static Entries lower(DesiredNetwork wanted) {
+    Entries settings = OPTIONAL.with("ignore-carrier", NetplanText.YES);
+    return wanted
+        .nicMtu()
+        .map(mtu -> settings.with("mtu", Text.of(mtu.toString())))
+        .orElse(settings);
+  }
+
+  private Entries definition(Link link, Entries settings) {
+    String section = link.isBond() ? "bonds" : link.isBondOrVlan() ? "vlans" : "ethernets";
+    return Entries.NONE.with(section, Entries.NONE.with(id(link), settings));
+  }
+
+  private String id(Link link) {
+    return config.definitionsOf(link).stream().map(Definition::id).findFirst().orElse(link.name());
+  }
+}

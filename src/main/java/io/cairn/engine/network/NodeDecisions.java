@@ -1,0 +1,93 @@
+package io.cairn.engine.network;
+
+import io.cairn.diagnostic.Finding;
+import io.cairn.graph.NetworkName;
+import io.cairn.graph.NodeName;
+import io.cairn.graph.net.InterfaceName;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/**
+ * The decisions for the networks of one node, from the bottom up: bond, VLAN, then address and
+ * bridge. Each sees the files and interfaces that the earlier ones will create.
+ */
+final class NodeDecisions {
+  private final NodeName node;
+  private final SequencedMap<NetworkName, Decision.Change> changes = new LinkedHashMap<>();
+  private final List<Finding> findings;
+
+  /** The bonds and VLANs decided so far, with false for those that were refused. */
+  private final Map<InterfaceName, Boolean> links = new HashMap<>();
+
+  private NetworkFacts facts;
+  private Optional<Configuration> config;
+
+  /** Adds its refusals to {@code findings}. */
+  NodeDecisions(NodeName node, NetworkFacts facts, List<Finding> findings) {
+    this.findings = findings;
+    this.node = node;
+    this.facts = facts;
+    this.config = facts.configuration();
+  }
+
+  /** The order in which to decide: an untagged network configures the parent of the VLANs. */
+  static List<DesiredNetwork> inOrder(List<DesiredNetwork> wanted) {
+    return wanted.stream().sorted(Comparator.comparing(one -> one.vlan().isPresent())).toList();
+  }
+
+  /** Decides about the next network. */
+  void decide(DesiredNetwork wanted) {
+    NetworkRefusals refusals = new NetworkRefusals(node, wanted);
+    if (hasBond(wanted, refusals) && hasVlan(wanted, refusals)) {
+      accept(new Decider(wanted, facts, refusals).decide(config));
+    }
+  }
+
+  private boolean hasBond(DesiredNetwork wanted, NetworkRefusals refusals) {
+    BondDecider decider = new BondDecider(wanted, facts, refusals);
+    return wanted.bond().isEmpty()
+        || links.computeIfAbsent(wanted.nic(), _ -> accept(decider.decide(config), decider.bond()));
+  }
+
+  private boolean hasVlan(DesiredNetwork wanted, NetworkRefusals refusals) {
+    VlanDecider decider = new VlanDecider(wanted, facts, refusals);
+    return wanted.vlan().isEmpty()
+        || links.computeIfAbsent(
+            wanted.device(), _ -> accept(decider.decide(config), decider.vlan()));
+  }
+
+  private boolean accept(Decision decision, Link link) {
+    accept(decision);
+    if (!link.exists()) {
+      facts = facts.with(link);
+    }
+    return !(decision instanceof Decision.Refuse);
+  }
+
+  private void accept(Decision decision) {
+    switch (decision) {
+      case Decision.Fits _ -> {}
+      case Decision.Persist(var persistent) -> config = Optional.of(persistent);
+      case Decision.Change change -> {
+        changes.merge(change.wanted().network(), change, Decision.Change::then);
+        config = Optional.of(change.config());
+      }
+      case Decision.Refuse(var finding) -> findings.add(finding);
+    }
+  }
+
+  /** One change for each network that needs any. */
+  List<Decision.Change> changes() {
+    return List.copyOf(changes.values());
+  }
+
+  /** The configuration after all decisions. */
+  Optional<Configuration> config() {
+    return config;
+  }
+}

@@ -1,0 +1,113 @@
+package io.cairn.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/**
+ * DRBD over a VLAN on a bond that also takes over the SSH address. node2 has ifupdown. node1 has
+ * netplan, or with {@code -Dcairn.networkd=alone} only systemd-networkd.
+ */
+@Tag("lab")
+@Tag("network")
+@ResourceLock(BondLabTest.FILE)
+class BondLabTest {
+  static final String FILE = "src/test/resources/lab/bonds.yaml";
+
+  /** Starts systemd-networkd without the reboot that to-networkd expects. */
+  private static final String START_NETWORKD =
+      """
+      set -e
+      ip address flush dev eth0
+      if command -v netplan; then netplan generate; fi
+      systemctl restart systemd-networkd.service
+      until ip route show default | grep eth0; do sleep 1; done""";
+
+  /** A host that answered before the change no longer does, so the change is not confirmed. */
+  private static final String SILENT_PEER =
+      """
+      systemd-run --quiet sh -c 'until [ -e /var/lib/cairn/network/armed ]; do sleep 0.1; done
+        echo 10.6.0.99 >> /var/lib/cairn/network/answered'""";
+
+  private static final String STATE =
+      """
+      ip -4 -brief address; ip -4 route; grep . /sys/class/net/*/mtu /sys/class/net/*/address
+      cat /etc/network/interfaces /etc/network/interfaces.d/* /etc/netplan/* /etc/systemd/network/*.net* 2> /dev/null
+      true""";
+
+  /** Takes the active member down, and prints its name. */
+  private static final String LOSE_MEMBER =
+      "member=$(cat /sys/class/net/*/bonding/active_slave) && ip link set dev $member down && echo $member";
+
+  private static final String DISCONNECTIONS = "dmesg | grep -c 'conn( Connected ->' || true";
+
+  @Test
+  void drbdSurvivesTheLossOfAMemberAndAReboot() throws IOException {
+    Program program = Program.ofCopy(FILE);
+    program.cairn("lab", "down").exits(0);
+    program.cairn("lab", "up", "--no-apply").exits(0);
+    String tool = System.getProperty("cairn.networkd", "netplan");
+    program
+        .run(List.of("sh", "src/test/resources/lab/to-networkd", "bonds", "node1", "trixie", tool))
+        .exits(0);
+    program.on("node1", START_NETWORKD).exits(0);
+
+    rollsBack(program, "node1");
+    rollsBack(program, "node2");
+    program.cairn("apply", "--yes", "--lab").exits(0);
+    program.cairn("plan", "--lab").exits(0);
+
+    changesTheMtuInPlace(program);
+    losesMembers(program);
+
+    for (String action : List.of("off", "on")) {
+      program.cairn("lab", "power", action, "node1").exits(0);
+      program.cairn("lab", "power", action, "node2").exits(0);
+    }
+    program.awaitHealthy("bonds");
+    program.cairn("plan", "--lab").exits(0);
+    program.on("node2", "ping -c 1 -w 10 -M do -s 8972 10.6.254.1").exits(0);
+    program.cairn("lab", "down").exits(0);
+  }
+
+  /** The rollback is started by hand, which saves the 90 seconds of its timer. */
+  private static void rollsBack(Program program, String node) {
+    String before = program.on(node, STATE).exits(0).text();
+    program.on(node, SILENT_PEER).exits(0);
+
+    assertThat(program.cairn("apply", "--yes", "--lab").exits(1).text())
+        .contains("10.6.0.99 does not answer any more");
+    program.on(node, "systemctl start cairn-network-undo.service").exits(0);
+
+    assertThat(program.on(node, STATE).exits(0).text()).isEqualTo(before);
+  }
+
+  private static void changesTheMtuInPlace(Program program) throws IOException {
+    Path file = Path.of(program.file());
+    Files.writeString(file, Files.readString(file).replace("mtu: 8000", "mtu: 9000"));
+
+    assertThat(program.cairn("apply", "--yes", "--lab").exits(0).text())
+        .doesNotContain("floating IP");
+    program.on("node2", "ping -c 1 -w 10 10.6.0.30").exits(0);
+  }
+
+  private static void losesMembers(Program program) {
+    String before = program.on("node1", DISCONNECTIONS).exits(0).text();
+    String first = program.on("node1", LOSE_MEMBER).exits(0).text().strip();
+    String second = program.on("node2", LOSE_MEMBER).exits(0).text().strip();
+    program.write("node1", "/srv/data/written");
+
+    assertThat(program.cairn("status", "--lab").text())
+        .contains("NET-12", "bond0: " + first + " has no link", "trunk: " + second + " has no link")
+        .doesNotContain("bonds: healthy");
+    assertThat(program.on("node1", "drbdadm cstate r0; drbdadm dstate r0").exits(0).text())
+        .isEqualTo("Connected\nUpToDate/UpToDate\n");
+    assertThat(program.on("node1", DISCONNECTIONS).exits(0).text()).isEqualTo(before);
+  }
+}
