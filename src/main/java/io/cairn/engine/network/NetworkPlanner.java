@@ -87,19 +87,20 @@ final class NetworkPlanner {
         change.parts().stream()
             .map(part -> part.wanted().shown())
             .collect(Collectors.joining(", "));
-    List<String> removed = removedFloatingIps(change);
+    List<String> interruptions = interruptions(change);
     boolean isNew = change.down().isEmpty() && !change.up().isEmpty();
     Step.Builder step =
         Step.node("network", "change", node)
             .mark(isNew ? PlanSymbol.CREATE : PlanSymbol.CHANGE)
-            .effect(removed.isEmpty() ? change.effect() : Effect.DISRUPTIVE)
+            .effect(interruptions.isEmpty() ? change.effect() : Effect.DISRUPTIVE)
             .says(
                 "Bring up "
                     + what
                     + "; roll back after "
                     + NetworkRollback.SECONDS
                     + " s unless confirmed",
-                Stream.concat(change.parts().stream().map(Decision.Change::why), removed.stream())
+                Stream.concat(
+                        change.parts().stream().map(Decision.Change::why), interruptions.stream())
                     .collect(Collectors.joining("; ")))
             .guard(
                 Guard.that(
@@ -134,13 +135,24 @@ final class NetworkPlanner {
         .toList();
   }
 
-  private List<String> removedFloatingIps(NodeChange change) {
-    return verdict.facts().links().stream()
-        .filter(link -> change.configuration().reconfigures(change, link))
-        .flatMap(link -> link.addresses().stream().map(Subnet::address))
-        .filter(floatingIps::contains)
-        .map(ip -> "this removes floating IP " + ip + " until it is started again")
-        .toList();
+  /** The side effects of reconfiguring interfaces, including those of other networks. */
+  private List<String> interruptions(NodeChange change) {
+    List<Link> links =
+        verdict.facts().links().stream()
+            .filter(link -> change.configuration().reconfigures(change, link))
+            .toList();
+    // systemd 252, networkd-setlink.c, link_is_ready_to_set_link: even a NIC that is in its bond
+    Stream<String> bonds =
+        links.stream()
+            .flatMap(
+                link -> link.master().flatMap(verdict.facts()::link).filter(Link::isBond).stream())
+            .map(bond -> "this restarts the members of " + bond.name());
+    Stream<String> addresses =
+        links.stream()
+            .flatMap(link -> link.addresses().stream().map(Subnet::address))
+            .filter(floatingIps::contains)
+            .map(ip -> "this removes floating IP " + ip + " until it is started again");
+    return Stream.concat(bonds, addresses).distinct().toList();
   }
 
   private Condition changed() {

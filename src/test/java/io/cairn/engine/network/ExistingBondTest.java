@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
 import io.cairn.engine.Health;
+import io.cairn.engine.Stack;
 import io.cairn.engine.network.MtuTest.Tool;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -62,6 +63,7 @@ class ExistingBondTest {
     Golden.check(
         "network/existing-bond-netplan.txt",
         server(Tool.NETPLAN, CLOUD_INIT).shown() + bare.shown());
+    assertThat(Stack.text(bare.plan())).contains("this restarts the members of bond0");
   }
 
   @Test
