@@ -145,6 +145,18 @@ public final class BlockDevices {
     return aliases.getOrDefault(path, path);
   }
 
+  /** The device and all devices below it, down to the disks. */
+  public List<Device> downFrom(Device device) {
+    List<Device> all = new ArrayList<>(List.of(device));
+    device.parents().forEach(parent -> behind(parent).map(this::downFrom).ifPresent(all::addAll));
+    return all;
+  }
+
+  /** The DRBD device that the device is, or is backed by at any depth. */
+  public Optional<Device> drbdBelow(Device device) {
+    return downFrom(device).stream().filter(it -> it.path().startsWith("/dev/drbd")).findFirst();
+  }
+
   /** The devices directly on that one: partitions, volumes, arrays. */
   public List<Device> over(Device below) {
     return devices.stream().filter(device -> device.parents().contains(below.path())).toList();

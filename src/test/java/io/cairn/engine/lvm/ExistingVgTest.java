@@ -10,6 +10,7 @@ import io.cairn.engine.Stack;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.LayerName;
+import io.cairn.graph.NodeName;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -92,6 +93,37 @@ class ExistingVgTest {
                 .toList()));
     assertThat(ENGINE.undeclaredIn(context.cluster().layer(new LayerName("VG1")), context))
         .isEmpty();
+  }
+
+  @Test
+  void rebuildsTheInitramfsWithoutTheFilterIfTheSystemIsOnLvm() {
+    Stack stack = node(GROUP + PLAIN).destroying("VG1");
+    assertThat(Stack.text(ENGINE.destroy(stack.layer("VG1"), stack.context())))
+        .contains("Remove Cairn's device filter")
+        .doesNotContain("update-initramfs");
+    stack
+        .node("n1")
+        .volume("/dev/mapper/VG1-root", "1G", "/dev/vdb")
+        .mount("/", "/dev/mapper/VG1-root", "ext4", "rw");
+    assertThat(Stack.text(ENGINE.destroy(stack.layer("VG1"), stack.context())))
+        .contains("update-initramfs");
+  }
+
+  @Test
+  void refusesAGroupWithDrbdFurtherBelow() {
+    Stack stack = node(GROUP + PLAIN);
+    String pvs = Nodes.recorded("pvs-2.03.16-deep-stack").out();
+    String first =
+        LvmFacts.of(stack.context().facts(new NodeName("n1")).orElseThrow())
+            .members(new LayerName("VG1"))
+            .getFirst()
+            .path();
+    stack
+        .node("n1")
+        .disk("/dev/drbd7", "1G")
+        .volume("/dev/mapper/crypt", "1G", "/dev/drbd7")
+        .reply(LvmFacts.PVS_PROBE, pvs.replace(first, "/dev/mapper/crypt"));
+    assertThat(codes(stack)).contains("LVM-52");
   }
 
   @Test

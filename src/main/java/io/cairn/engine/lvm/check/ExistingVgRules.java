@@ -4,6 +4,7 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
+import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.lvm.sizing.VgCapacity;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.Pv;
@@ -23,9 +24,7 @@ record ExistingVgRules(VgLayers layers, NodeName node, Context context, LvmFacts
     }
     List<Finding> findings = new ArrayList<>();
     List<Pv> members = facts.members(layers.name());
-    members.stream()
-        .filter(pv -> pv.path().startsWith("/dev/drbd"))
-        .forEach(pv -> findings.add(replicated(pv)));
+    members.stream().filter(this::isOnDrbd).forEach(pv -> findings.add(replicated(pv)));
     // a device that matches none may be the missing one, which has its own finding
     if (members.stream().noneMatch(pv -> pv.presence() == Pv.Presence.MISSING)) {
       context.devicesBelow(layers.group(), node).stream()
@@ -33,6 +32,12 @@ record ExistingVgRules(VgLayers layers, NodeName node, Context context, LvmFacts
           .forEach(path -> findings.add(noMember(path, members)));
     }
     return findings;
+  }
+
+  private boolean isOnDrbd(Pv pv) {
+    BlockDevices blocks = facts.node().blocks();
+    return pv.path().startsWith("/dev/drbd")
+        || blocks.behind(pv.path()).flatMap(blocks::drbdBelow).isPresent();
   }
 
   private Finding notFound() {
@@ -54,7 +59,7 @@ record ExistingVgRules(VgLayers layers, NodeName node, Context context, LvmFacts
   private Finding replicated(Pv pv) {
     return Finding.error(Code.LVM_EXISTING_ON_DRBD)
         .at(Location.on(node, layers.name()))
-        .saw("the physical volume " + pv.path(), "local devices")
+        .saw("the physical volume " + pv.path() + ", which is backed by DRBD", "local devices")
         .because(
             "Cairn never deactivates an existing volume group, so it could not fail over.",
             "Name a local volume group.");

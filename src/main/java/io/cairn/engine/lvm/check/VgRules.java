@@ -119,11 +119,8 @@ public record VgRules(VgLayers layers, NodeName node, Context context, LvmFacts 
                 "none, or one with the tag " + tag())
             .because(
                 "Cairn does not change a volume group that it did not create.",
-                "Use another name in the cluster file. To let Cairn create logical volumes in"
-                    + " this volume group:\n  vgchange --addtag "
-                    + tag()
-                    + " "
-                    + layers.name()));
+                "To let Cairn create its own logical volumes in this volume group, and change nothing else,"
+                    + " add 'existing: true' to the layer. Otherwise use another name in the cluster file."));
   }
 
   private Optional<Finding> elsewhere() {

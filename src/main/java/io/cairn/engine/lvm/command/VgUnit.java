@@ -79,9 +79,15 @@ public final class VgUnit {
 
   /** The script that the units of existing groups run. */
   public static ManagedFile existingScript() {
-    return ManagedFile.whole(
-            LvmPaths.EXISTING_SCRIPT, Script.resource(VgUnit.class, "lvm-existing.sh").text())
+    return ManagedFile.whole(LvmPaths.EXISTING_SCRIPT, withResume("lvm-existing.sh"))
         .checkedBy("sh", "-n", ManagedFile.CANDIDATE);
+  }
+
+  private static String withResume(String script) {
+    return Script.resource(VgUnit.class, script)
+        .withShell(
+            "resume", Script.resource(VgUnit.class, "lvm-resume.sh").withoutFinalNewline().text())
+        .text();
   }
 
   // LVM checks the metadata of thin pools first, which took half an hour with many snapshots
@@ -144,7 +150,7 @@ public final class VgUnit {
 
   /** The script that the units run; it works without Cairn or the admin host. */
   public static ManagedFile script() {
-    return ManagedFile.whole(LvmPaths.SCRIPT, Script.resource(VgUnit.class, "lvm.sh").text())
+    return ManagedFile.whole(LvmPaths.SCRIPT, withResume("lvm.sh"))
         .checkedBy("sh", "-n", ManagedFile.CANDIDATE);
   }
 }

@@ -30,7 +30,7 @@ record Autoactivation(VgLayers layers, NodeName node, Context context, LvmFacts 
     return facts
         .group(layers.name())
         .filter(group -> group.activation() == Vg.Activation.BY_ITSELF)
-        .filter(_ -> !layers.isReplicated() && !layers.isExisting() && !carriesTheSystem())
+        .filter(_ -> !layers.isReplicated() && !carriesTheSystem())
         .map(
             _ ->
                 Step.layer(layers.name(), "hand-over", node)

@@ -1,7 +1,7 @@
 package io.cairn.engine.lvm.plan;
 
-import io.cairn.engine.fact.BlockDevices.Device;
 import io.cairn.engine.fact.Distribution;
+import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.lvm.command.LvmGuards;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.step.Command;
@@ -10,7 +10,6 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.DevicePath;
 import io.cairn.graph.NodeName;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -32,10 +31,10 @@ public record FilterPlanner(
     return Condition.node("lvm", node);
   }
 
-  private Command renewal() {
+  static Command renewal(NodeFacts node) {
     return Command.script(
         "progress 'rebuilding the initramfs'\n"
-            + Distribution.orDebian(facts.node().system()).renewingInitramfs());
+            + Distribution.orDebian(node.system()).renewingInitramfs());
   }
 
   private Condition reconfigured() {
@@ -51,7 +50,7 @@ public record FilterPlanner(
     return Stream.of(
             step(during).map(step -> step.provides(set(node)).build()),
             Optional.of(after()),
-            isSystemOnLvm() ? Optional.of(rebuild()) : Optional.<Step>empty())
+            isSystemOnLvm(facts.node()) ? Optional.of(rebuild()) : Optional.<Step>empty())
         .flatMap(Optional::stream)
         .toList();
   }
@@ -97,7 +96,7 @@ public record FilterPlanner(
                 "Rebuild the initramfs with the new LVM filter",
                 "the root file system is on LVM, and the initramfs has an outdated configuration")
             .mark(PlanSymbol.CHANGE)
-            .runs(renewal())
+            .runs(renewal(facts.node()))
             .needs(reconfigured());
     lifted.forEach(one -> step.needs(one.inUseAgain()));
     return step.build();
@@ -116,11 +115,11 @@ public record FilterPlanner(
       why.add("LVM could activate volume groups inside VM disks");
       missing.forEach(one -> commands.add(Command.put(one)));
     }
-    if (isSystemOnLvm() && (!commands.isEmpty() || facts.hasOlderInitramfs())) {
+    if (isSystemOnLvm(facts.node()) && (!commands.isEmpty() || facts.hasOlderInitramfs())) {
       if (commands.isEmpty()) {
         why.add("the root file system is on LVM, and the initramfs has an outdated configuration");
       }
-      commands.add(renewal());
+      commands.add(renewal(facts.node()));
     }
     if (commands.isEmpty()) {
       return Optional.empty();
@@ -136,23 +135,10 @@ public record FilterPlanner(
   }
 
   /** Whether the root file system is backed by a logical volume, directly or not. */
-  private boolean isSystemOnLvm() {
-    return facts
-        .node()
-        .mounts()
-        .at("/")
-        .filter(root -> DevicePath.isValid(root.source()))
-        .flatMap(root -> facts.node().blocks().at(new DevicePath(root.source())))
-        .filter(this::isBackedByLvm)
-        .isPresent();
-  }
-
-  private boolean isBackedByLvm(Device device) {
-    return device.type().equals("lvm")
-        || device.parents().stream()
-            .filter(DevicePath::isValid)
-            .flatMap(parent -> facts.node().blocks().at(new DevicePath(parent)).stream())
-            .anyMatch(this::isBackedByLvm);
+  static boolean isSystemOnLvm(NodeFacts node) {
+    return node.mounts().at("/").flatMap(root -> node.blocks().behind(root.source())).stream()
+        .flatMap(root -> node.blocks().downFrom(root).stream())
+        .anyMatch(device -> device.type().equals("lvm"));
   }
 
   private static Guard isInForce(PvVisibility view) {

@@ -43,15 +43,7 @@ public record LostCacheDevice(VgLayers layers, NodeName node, Context context, L
 
   /** The reason why the device cannot be removed without loss; empty if it can. */
   public Optional<String> obstacle() {
-    boolean isOurs =
-        facts
-            .group(layers.name())
-            .filter(group -> group.tags().contains(SnapshotTags.cluster(context.cluster().name())))
-            .isPresent();
-    if (layers.isExisting()) {
-      return Optional.of(layers.name() + " has 'existing: true', so Cairn does not repair it");
-    }
-    if (!isOurs) {
+    if (!layers.isManaged(facts)) {
       return Optional.of(layers.name() + " was not created by Cairn");
     }
     List<Lv> rest =

@@ -61,7 +61,7 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
       context
           .facts(node)
           .map(LvmFacts::of)
-          .filter(facts -> layers.isExisting() || isOurs(facts))
+          .filter(layers::isUsable)
           .ifPresent(
               facts -> {
                 Set<String> named = named(facts);
@@ -97,13 +97,6 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
       }
     }
     return named;
-  }
-
-  private boolean isOurs(LvmFacts facts) {
-    return facts
-        .group(layers.name())
-        .filter(g -> g.tags().contains(SnapshotTags.cluster(context.cluster().name())))
-        .isPresent();
   }
 
   private List<Step> on(NodeName node, LvmFacts facts) {
@@ -206,15 +199,15 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
   private boolean isLoose(Layer.LogicalVolume volume, LvmFacts facts) {
     return facts
         .volume(layers.name(), AttachedCache.nameBeforeAttach(volume))
-        .filter(cache -> !layers.isExisting() || cache.tags().contains(guards().tag()))
+        .filter(layers::mayOwn)
         .isPresent();
   }
 
   private List<Step> group(NodeName node, LvmFacts facts) {
     List<Step> steps = new ArrayList<>();
-    if (!layers.isExisting() && isOurs(facts)) {
+    if (layers.isManaged(facts)) {
       steps.add(remove(node));
-    } else if (!layers.isExisting() && isLeft(node, facts)) {
+    } else if (isLeft(node, facts)) {
       steps.add(unlabel(node, facts));
     }
     List<String> files =
@@ -254,6 +247,10 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
             .mark(PlanSymbol.DESTROY)
             .runs(LvmConfig.remove(facts.node()))
             .runs(GuestDisks.remove(facts.node()));
+    if (FilterPlanner.isSystemOnLvm(facts.node())) {
+      // its copy of the filter would hide a freed device that the system's group is extended onto
+      step.runs(FilterPlanner.renewal(facts.node()));
+    }
     for (Layer.VolumeGroup group : VgLayers.on(context.cluster(), node)) {
       step.needs(removed(group, node), Condition.gone(group.name(), node));
     }
@@ -297,7 +294,8 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
 
   /** Whether an interrupted creation or removal left physical volumes without the group. */
   private boolean isLeft(NodeName node, LvmFacts facts) {
-    return facts.group(layers.name()).isEmpty()
+    return !layers.isExisting()
+        && facts.group(layers.name()).isEmpty()
         && !facts.hides(layers, context.devicesBelow(layer, node))
         && LvmPaths.started(layers.name()).isThere(facts.node());
   }

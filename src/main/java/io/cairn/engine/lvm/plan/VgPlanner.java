@@ -91,19 +91,28 @@ public final class VgPlanner {
     VgRepair vgRepair = new VgRepair(layers, node, context, facts);
     steps.addAll(vgRepair.steps());
     steps.addAll(new VolumeRenaming(layers, node, context, facts).steps());
-    if (!layers.isExisting() && (group.isEmpty() || vgRepair.isHalfMade())) {
-      steps.add(create());
+    if (!layers.isExisting()) {
+      steps.addAll(changesOfGroup(vgRepair));
     }
-    new Autoactivation(layers, node, context, facts).end().ifPresent(steps::add);
-    VgExtension.of(layers, node, context, facts).ifPresent(more -> steps.add(extend(more)));
     if (layers.isReplicated() && !facts.isRunning(Units.group(layers.name()))) {
       steps.add(start(layers, node, context));
     } else if (group.isPresent() && !inactive().isEmpty()) {
-      steps.add(layers.isExisting() ? activateOwn() : activate());
+      steps.add(activate());
     }
     steps.addAll(new LvPlanner(layers, node, context, facts).steps());
     steps.addAll(new VolumeGrowth(layers, node, context, facts).steps());
     steps.addAll(new VolumeShrinking(layers, node, context, facts).steps());
+    return steps;
+  }
+
+  /** The steps that create or change the group itself, as opposed to its volumes. */
+  private List<Step> changesOfGroup(VgRepair repair) {
+    List<Step> steps = new ArrayList<>();
+    if (facts.group(layers.name()).isEmpty() || repair.isHalfMade()) {
+      steps.add(create());
+    }
+    new Autoactivation(layers, node, context, facts).end().ifPresent(steps::add);
+    VgExtension.of(layers, node, context, facts).ifPresent(more -> steps.add(extend(more)));
     return steps;
   }
 
@@ -327,44 +336,37 @@ public final class VgPlanner {
   }
 
   private Step activate() {
-    return Step.layer(layers.name(), "activate", node)
-        .says(
-            "Activate the logical volumes of " + layers.name(),
-            inactive().stream().map(Lv::name).collect(Collectors.joining(", ")) + " is not active")
-        .mark(PlanSymbol.CHANGE)
-        .guard(guards.isOurs())
-        .guard(guards.hasDevices(devices))
-        .runs(
-            Command.exec("vgchange", "--activate", "y", "--", layers.name().text()), Command.SETTLE)
-        .check(guards.isActive())
-        .needs(below(layers, node, context))
-        .needs(VgRepair.repaired(layers.name(), node))
-        .provides(active(layers, node))
-        .build();
-  }
-
-  /** Activates Cairn's volumes one by one: vgchange would activate the administrator's too. */
-  private Step activateOwn() {
     Step.Builder step =
         Step.layer(layers.name(), "activate", node)
             .says(
-                "Activate Cairn's logical volumes in " + layers.name(),
+                "Activate "
+                    + (layers.isExisting() ? "Cairn's" : "the")
+                    + " logical volumes of "
+                    + layers.name(),
                 inactive().stream().map(Lv::name).collect(Collectors.joining(", "))
                     + " is not active")
             .mark(PlanSymbol.CHANGE)
             .guard(guards.isOurs());
-    for (Lv volume : inactive()) {
-      step.guard(guards.isOurs(volume.name(), volume.type()))
-          .runs(
-              Command.exec(
-                  "lvchange", "--activate", "y", "--", layers.name() + "/" + volume.name()))
-          .check(guards.isActive(volume.name()));
+    if (layers.isExisting()) {
+      // vgchange would activate the administrator's volumes too
+      inactive().forEach(volume -> activate(volume, step));
+    } else {
+      step.guard(guards.hasDevices(devices))
+          .runs(Command.exec("vgchange", "--activate", "y", "--", layers.name().text()))
+          .check(guards.isActive());
     }
     return step.runs(Command.SETTLE)
         .needs(below(layers, node, context))
         .needs(VgRepair.repaired(layers.name(), node))
         .provides(active(layers, node))
         .build();
+  }
+
+  private void activate(Lv volume, Step.Builder step) {
+    step.guard(guards.isOurs(volume.name(), volume.type()))
+        .runs(
+            Command.exec("lvchange", "--activate", "y", "--", layers.name() + "/" + volume.name()))
+        .check(guards.isActive(volume.name()));
   }
 
   /** The group is active, and with it all its existing volumes. */

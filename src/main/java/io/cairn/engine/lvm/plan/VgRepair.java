@@ -11,7 +11,6 @@ import io.cairn.engine.lvm.state.LvmWarning;
 import io.cairn.engine.lvm.state.PoolCreationMarker;
 import io.cairn.engine.lvm.state.Pv;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
@@ -38,38 +37,29 @@ record VgRepair(VgLayers layers, NodeName node, Context context, LvmFacts facts)
   }
 
   List<Step> steps() {
-    if (layers.isExisting()) {
-      return ofOwnVolumes();
-    }
     List<Step> steps = new ArrayList<>();
-    if (isOurs()) {
+    if (layers.isManaged(facts)) {
       even().ifPresent(steps::add);
       unmake().or(this::complete).ifPresent(steps::add);
-      tidy().ifPresent(steps::add);
-      steps.addAll(finish());
     }
+    steps.addAll(ofVolumes());
     return steps;
   }
 
   /** The repairs needed before the group's removal, which disposes of the rest. */
   List<Step> beforeRemoval() {
-    if (layers.isExisting()) {
-      return ofOwnVolumes();
-    }
     List<Step> steps = new ArrayList<>();
-    if (isOurs()) {
+    if (layers.isManaged(facts)) {
       even().ifPresent(steps::add);
-      tidy().ifPresent(steps::add);
-      steps.addAll(finish());
     }
+    steps.addAll(ofVolumes());
     return steps;
   }
 
-  /** The metadata of an existing group is for its administrator to repair. */
-  private List<Step> ofOwnVolumes() {
-    return facts.group(layers.name()).isEmpty()
-        ? List.of()
-        : Stream.concat(tidy().stream(), finish().stream()).toList();
+  private List<Step> ofVolumes() {
+    return layers.isUsable(facts)
+        ? Stream.concat(tidy().stream(), finish().stream()).toList()
+        : List.of();
   }
 
   private List<Step> finish() {
@@ -81,13 +71,6 @@ record VgRepair(VgLayers layers, NodeName node, Context context, LvmFacts facts)
                     .provides(repaired(layers.name(), node))
                     .build())
         .toList();
-  }
-
-  private boolean isOurs() {
-    return facts
-        .group(layers.name())
-        .filter(g -> g.tags().contains(SnapshotTags.cluster(context.cluster().name())))
-        .isPresent();
   }
 
   private LvmGuards guards() {
@@ -138,8 +121,7 @@ record VgRepair(VgLayers layers, NodeName node, Context context, LvmFacts facts)
    */
   boolean isHalfMade() {
     List<Pv> members = facts.members(layers.name());
-    return isOurs()
-        && !layers.isExisting()
+    return layers.isManaged(facts)
         && LvmPaths.started(layers.name()).isThere(facts.node())
         && facts.volumes(layers.name()).isEmpty()
         && facts.leftOf(layers.name()).isEmpty()
@@ -196,11 +178,7 @@ record VgRepair(VgLayers layers, NodeName node, Context context, LvmFacts facts)
     if (!making.isThere(facts.node())) {
       return Optional.empty();
     }
-    // in an existing group, a volume without Cairn's tag may be the administrator's
-    List<Lv> left =
-        facts.leftOf(layers.name()).stream()
-            .filter(volume -> !layers.isExisting() || volume.tags().contains(guards().tag()))
-            .toList();
+    List<Lv> left = facts.leftOf(layers.name()).stream().filter(layers::mayOwn).toList();
     Step.Builder step =
         left.isEmpty()
             ? step(

@@ -1,5 +1,6 @@
 package io.cairn.engine.lvm.state;
 
+import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
@@ -81,6 +82,25 @@ public record VgLayers(Layer.VolumeGroup group, Cluster cluster, Optional<NodeNa
   /** Whether the group is the administrator's, so that only the volumes are Cairn's. */
   public boolean isExisting() {
     return group.isExisting();
+  }
+
+  /**
+   * Whether Cairn may change or remove the group itself: it has the cluster's tag, and is not
+   * declared as existing.
+   */
+  public boolean isManaged(LvmFacts facts) {
+    String tag = SnapshotTags.cluster(cluster.name());
+    return !isExisting() && facts.group(name()).filter(vg -> vg.tags().contains(tag)).isPresent();
+  }
+
+  /** Whether Cairn may change its own volumes in the group. */
+  public boolean isUsable(LvmFacts facts) {
+    return isExisting() ? facts.group(name()).isPresent() : isManaged(facts);
+  }
+
+  /** Whether the volume may be Cairn's: in an existing group only the tag proves that. */
+  public boolean mayOwn(Lv volume) {
+    return !isExisting() || volume.tags().contains(SnapshotTags.cluster(cluster.name()));
   }
 
   /** Whether the group is backed by a replicated resource, and follows its primary. */

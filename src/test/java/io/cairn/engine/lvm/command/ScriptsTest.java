@@ -184,6 +184,37 @@ class ScriptsTest {
     assertThat(script("deactivate", "NO-SUCH-GROUP-HERE", "/dev/drbd0")).isZero();
   }
 
+  private int existing(String... arguments) throws Exception {
+    tool("systemctl", "exit 0");
+    tool("lvchange", "echo \"lvchange $*\" >> " + folder + "/ran");
+    tool("systemd-run", "echo \"${*##*existing.sh }\" >> " + folder + "/ran");
+    Path file = Files.writeString(folder.resolve("existing.sh"), VgUnit.existingScript().text());
+    List<String> argv = new ArrayList<>(List.of("sh", file.toString()));
+    argv.addAll(List.of(arguments));
+    return run(argv.toArray(String[]::new));
+  }
+
+  @Test
+  void activatesOnlyDeclaredAndTaggedVolumesOfAnExistingGroup() throws Exception {
+    tool("vgs", "echo '  0'");
+    tool("lvs", "echo '  data'; echo '  undeclared'");
+    assertThat(existing("vg0", "cairn:c", "data", "root")).isZero();
+    assertThat(ran()).containsExactly("lvchange --activate y -- vg0/data");
+  }
+
+  @Test
+  void looksAgainForAnExistingGroupThatIsMissingAtBoot() throws Exception {
+    tool("vgs", "exit 5");
+    tool("lvs", "exit 5");
+    assertThat(existing("vg0", "cairn:c", "data")).isZero();
+    tool("pvscan", "touch " + folder + "/back");
+    tool("vgs", "[ -e " + folder + "/back ] && echo '  0'");
+    tool("lvs", "echo '  data'");
+    assertThat(existing("--later", "vg0", "cairn:c", "data")).isZero();
+    assertThat(ran())
+        .containsExactly("--later vg0 cairn:c data", "lvchange --activate y -- vg0/data");
+  }
+
   private static final LayerName VG1 = new LayerName("VG1");
 
   @Test
