@@ -6,6 +6,7 @@ import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.cluster.ParseResult;
+import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.operate.Destroy;
 import io.cairn.plan.Plan;
@@ -41,7 +42,7 @@ public record DestroyLayers(Invocation invocation, boolean isDryRun) {
                 "these layers contain objects that the cluster file does not declare: "
                     + String.join(", ", undeclared)
                     + ". Check their content, and declare or remove them first. Nothing was changed.");
-        case Destroy.Prospect.Possible possible -> destroy(session, possible.plan());
+        case Destroy.Prospect.Possible(var going, var plan) -> destroy(session, going, plan);
       };
     }
   }
@@ -60,13 +61,24 @@ public record DestroyLayers(Invocation invocation, boolean isDryRun) {
             + " (it covers the layers over it). Nothing was changed.");
   }
 
-  private Result destroy(Session session, Plan plan) {
+  private Result destroy(Session session, List<Layer> layers, Plan plan) {
+    List<String> kept =
+        layers.reversed().stream()
+            .filter(Layer::isExisting)
+            .map(layer -> layer.name().text())
+            .toList();
+    if (!kept.isEmpty()) {
+      session.say("Kept, because of 'existing: true': " + String.join(", ", kept) + ".");
+    }
     if (isDryRun) {
       session.show(plan);
       return Result.ofPending(plan);
     }
     if (plan.isEmpty()) {
-      session.say("Nothing to do: none of these layers exists.");
+      session.say(
+          kept.isEmpty()
+              ? "Nothing to do: none of these layers exists."
+              : "Nothing to do: none of Cairn's layers exists there.");
       return Result.DONE;
     }
     session.show(plan);

@@ -7,6 +7,7 @@ import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.engine.Context;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.host.SshOptions;
 import io.cairn.operate.Apply;
@@ -35,6 +36,10 @@ public record StartLab(Invocation invocation) {
       Result result = ApplyOutcomes.finish(outcome, invocation.source().text(), before, session);
       if (result == Result.DONE) {
         session.showStatus();
+      } else if (outcome instanceof Apply.Outcome.Refused
+          && session.cluster().bottomUp().stream().anyMatch(Layer::isExisting)) {
+        session.say(
+            "The disks of new lab VMs are blank. Create the objects that have 'existing: true' there with 'cairn lab ssh', then run 'cairn apply --lab'.");
       }
       return result;
     }

@@ -53,6 +53,10 @@ public enum Code implements MessageCode {
   DISK_SIZES_DIFFER("DISK-06", "Peers of different size"),
   DISK_IN_USE("DISK-07", "Disk is in use"),
   DISK_NO_SPACE_TO_GROW("DISK-08", "No free space after the partition"),
+  DISK_EXISTING_NOT_FOUND("DISK-09", "Existing partition not found"),
+  DISK_TABLE_NOT_GPT("DISK-10", "Shared disk has no readable GPT"),
+  DISK_FOREIGN_PARTITION("DISK-11", "Partition not created by Cairn"),
+  DISK_EXISTING_ON_DRBD("DISK-12", "Existing device is on DRBD"),
 
   DRBD_NO_STACKED_ADDRESS("DRBD-01", "Third node cannot reach the first two"),
   DRBD_NODE_WITHOUT_REPLICA("DRBD-02", "Preferred or source node has no replica"),
@@ -205,6 +209,7 @@ public enum Code implements MessageCode {
   LVM_MIXED_SECTOR_SIZES("LVM-50", "Mixed sector sizes in one volume group"),
   LVM_EXISTING_NOT_FOUND("LVM-51", "Existing volume group not found"),
   LVM_EXISTING_ON_DRBD("LVM-52", "Existing volume group is on DRBD"),
+  LVM_EXISTING_LV_UNAVAILABLE("LVM-53", "Existing logical volume not found, or not active"),
 
   LXC_RUNS_TWICE("LXC-01", "Container running on two nodes"),
   LXC_ROOTFS_MISSING("LXC-02", "Container root file system missing"),
@@ -271,6 +276,9 @@ public enum Code implements MessageCode {
   RAID_UNMANAGED_DEGRADED("RAID-17", "Unmanaged array is degraded"),
   RAID_LARGER_SECTORS("RAID-18", "New member has larger sectors than its array"),
   RAID_SECTOR_SIZE_CHANGES("RAID-19", "Sector size of the array increases at the next assembly"),
+  RAID_EXISTING_NOT_FOUND("RAID-20", "Existing array not found, or not started"),
+  RAID_EXISTING_DIFFERS("RAID-21", "Existing array has another level or other members"),
+  RAID_EXISTING_UNLISTED("RAID-22", "Existing array is not listed in mdadm.conf"),
 
   SERVICE_IDS_DIFFER("SERVICE-01", "UID or GID differs from that of the service's files"),
   SERVICE_NOT_LISTENING("SERVICE-02", "A service does not listen on its floating IP"),

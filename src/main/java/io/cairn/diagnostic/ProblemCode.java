@@ -116,10 +116,13 @@ public enum ProblemCode implements MessageCode {
   SCHEDULE_TWICE("FILE-95", MEANING, "Two snapshot schedules with the same period"),
   NO_SCHEDULE("FILE-96", MEANING, "Layer cannot have scheduled snapshots"),
   SCHEDULES_MANY("FILE-97", MEANING, "Too many snapshots for one volume group"),
-  EXISTING_OVER_LAYER("FILE-116", MEANING, "Existing volume group over DRBD or another layer"),
+  EXISTING_OVER_LAYER("FILE-116", MEANING, "Existing object over DRBD, a volume or a new layer"),
   EXISTING_WITHOUT_DEVICES(
       "FILE-117", MEANING, "Placement in a volume group without declared devices"),
   GROUP_WITHOUT_DEVICES("FILE-118", MEANING, "New volume group without physical volumes"),
+  EXISTING_KEY_CONFLICT("FILE-120", MEANING, "Key does not go with the value of 'existing'"),
+  MACHINE_ON_EXISTING("FILE-121", MEANING, "Virtual machine directly on an existing device"),
+  EXISTING_KEY_MISSING("FILE-122", MEANING, "Key is required with this value of 'existing'"),
 
   CASE_ONLY("FILE-70", WARNING, "Names that differ only in case"),
   KERNEL_NAME("FILE-71", WARNING, "Disk name is not persistent"),

@@ -51,7 +51,7 @@ public sealed interface Below {
     }
   }
 
-  /** No {@code over}: the devices of an existing volume group need not be declared. */
+  /** No {@code over}: the devices of an existing volume group or array need not be declared. */
   record Undeclared() implements Local {
     @Override
     public List<Ground> grounds() {

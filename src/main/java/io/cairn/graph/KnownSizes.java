@@ -83,7 +83,7 @@ public final class KnownSizes {
       case Layer.ThinPool pool -> volume(pool, pool.size());
       case Layer.ThinVolume volume -> Optional.of(Extents.holding(volume.size()).size());
       case Layer.Drbd _, Layer.FileSystem _ -> all(layer).map(List::getFirst);
-      case Layer.Top _ -> Optional.empty();
+      case Layer.Existing _, Layer.Top _ -> Optional.empty();
     };
   }
 

@@ -50,6 +50,32 @@ public sealed interface Layer {
     return Optional.empty();
   }
 
+  /** Whether the layer has {@code existing: true}: Cairn never changes or removes the object. */
+  default boolean isExisting() {
+    return false;
+  }
+
+  /**
+   * A partition, array or logical volume of the administrator's. It is a type of its own, so that
+   * no planner of Cairn's partitions, arrays or volumes can get it (decision 0032).
+   */
+  record Existing(LayerName name, Below over, List<NodeName> declaredNodes, ExistingDevice kind)
+      implements Layer {
+    public Existing {
+      declaredNodes = List.copyOf(declaredNodes);
+    }
+
+    @Override
+    public String type() {
+      return kind.word();
+    }
+
+    @Override
+    public boolean isExisting() {
+      return true;
+    }
+  }
+
   /**
    * A GPT partition of a disk, labelled with the layer's name.
    *
@@ -103,7 +129,7 @@ public sealed interface Layer {
    * An LVM volume group.
    *
    * @param isExisting whether it is the administrator's: Cairn manages only its own volumes in it.
-   *     It is then over disks, or over nothing.
+   *     It is then over disks, existing devices, or nothing.
    */
   record VolumeGroup(LayerName name, Below over, List<NodeName> declaredNodes, boolean isExisting)
       implements Lvm {

@@ -10,6 +10,7 @@ package io.cairn.graph;
 public enum Manual {
   CLUSTER_FILE("cluster-file.md", "The cluster file"),
   DISK_WITH_DATA("troubleshooting.md", "A disk is not blank"),
+  SYSTEM_DISKS("system-disks.md", "Use the disks that hold the operating system"),
   BEFORE_RESYNC("snapshots.md", "Before a resync"),
   SOURCE_DIED("troubleshooting.md", "The other node died during a resync"),
   THIRD_COPY("disaster-recovery.md", "Three-node replication and disaster recovery"),

@@ -48,6 +48,7 @@ public final class Destroy {
     List<LayerName> missing =
         going.stream()
             .filter(layer -> !covered.contains(layer) && hasLine(layer, cluster))
+            .filter(layer -> !(layer instanceof Layer.Existing))
             .map(Layer::name)
             .toList();
     if (!missing.isEmpty()) {

@@ -121,6 +121,11 @@ public final class NodeReplacement {
    * loss.
    */
   public static Outlook lostDevice(Context context, Layer layer, NodeName node) {
+    if (layer instanceof Layer.Existing) {
+      return new Outlook.Impossible(
+          layer.name() + " has 'existing: true', so Cairn does not repair it.",
+          "To see what is wrong, and the commands that repair it:\n  cairn status");
+    }
     if (!(layer instanceof Layer.VolumeGroup group)
         || !context.cluster().nodesOf(layer).contains(node)) {
       return new Outlook.Impossible(
@@ -152,7 +157,7 @@ public final class NodeReplacement {
   private static List<LayerName> inUse(Context context, NodeName node) {
     Set<LayerName> tops =
         context.cluster().layers().values().stream()
-            .filter(layer -> context.cluster().above(layer).isEmpty())
+            .filter(layer -> context.cluster().above(layer).isEmpty() && !layer.isExisting())
             .map(Layer::name)
             .collect(Collectors.toSet());
     List<LayerName> found = new ArrayList<>();

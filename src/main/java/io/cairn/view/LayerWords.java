@@ -25,7 +25,9 @@ public final class LayerWords {
             .map(Below.Ground::text)
             .distinct()
             .collect(Collectors.joining(", "));
-    return over.isEmpty() ? "existing " + layer.typeName() : layer.typeName() + " over " + over;
+    return (layer.isExisting() ? "existing " : "")
+        + layer.typeName()
+        + (over.isEmpty() ? "" : " over " + over);
   }
 
   /**

@@ -4,16 +4,19 @@ import io.cairn.engine.Engines;
 import io.cairn.engine.address.AddressEngine;
 import io.cairn.engine.backup.BackupEngine;
 import io.cairn.engine.disk.DiskEngine;
+import io.cairn.engine.disk.ExistingPartitions;
 import io.cairn.engine.drbd.DrbdEngine;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.firewall.FirewallEngine;
 import io.cairn.engine.gluster.GlusterEngine;
+import io.cairn.engine.lvm.ExistingVolumes;
 import io.cairn.engine.lvm.LvmEngine;
 import io.cairn.engine.lxc.LxcEngine;
 import io.cairn.engine.machine.VmEngine;
 import io.cairn.engine.network.NetworkEngine;
 import io.cairn.engine.node.NodeEngine;
 import io.cairn.engine.pacemaker.PacemakerEngine;
+import io.cairn.engine.raid.ExistingArrays;
 import io.cairn.engine.raid.RaidEngine;
 import io.cairn.engine.service.ServiceEngine;
 import io.cairn.handover.HandOverEngine;
@@ -29,6 +32,9 @@ public final class AllEngines {
             List.of(
                 new NetworkEngine(),
                 new FirewallEngine(),
+                new ExistingPartitions(),
+                new ExistingArrays(),
+                new ExistingVolumes(),
                 new DiskEngine(),
                 new RaidEngine(),
                 new LvmEngine(),

@@ -3,6 +3,8 @@ package io.cairn.cluster.grammar;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
 import io.cairn.graph.DevicePath;
+import io.cairn.graph.ExistingDevice;
+import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.SnapshotSchedule;
@@ -41,6 +43,10 @@ public final class FieldValues {
 
   static List<NodeName> nodes(Value.Fields layer) {
     return texts(layer, "nodes").stream().map(NodeName::new).toList();
+  }
+
+  static Layer existing(LayerName name, Below over, Value.Fields layer, ExistingDevice kind) {
+    return new Layer.Existing(name, over, nodes(layer), kind);
   }
 
   static List<SnapshotSchedule> snapshots(Value.Fields layer) {

@@ -3,6 +3,7 @@ package io.cairn.cluster.grammar;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
+import io.cairn.graph.ExistingDevice;
 import io.cairn.graph.FileSystemFormat;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
@@ -36,6 +37,9 @@ public final class LayerGrammar {
               "The number of snapshots to keep; the oldest of this schedule are deleted first.",
               "24"));
 
+  /** The kernel's limit for one disk (DISK_MAX_PARTS in linux/blkdev.h, less the disk itself). */
+  private static final int MOST_PARTITIONS = 255;
+
   static final LayerType PARTITION =
       new LayerType(
           "partition",
@@ -51,11 +55,26 @@ public final class LayerGrammar {
                   new Shape.Text(TextRule.SIZE),
                   "all remaining space; the partition must then be the last on its disk",
                   "The partition size, in whole MiB.",
-                  "10G")),
+                  "10G"),
+              existing(
+                  "Whether the partition is already there. Cairn then never changes it, and may add partitions behind the last one of that disk."),
+              Key.optional(
+                  "number",
+                  new Shape.Count(1, MOST_PARTITIONS),
+                  "none; required with `existing`",
+                  "The number of the existing partition on its disk.",
+                  "3")),
           LayerPages.PARTITION,
           (name, over, layer) ->
-              new Layer.Partition(
-                  name, over, FieldValues.nodes(layer), FieldValues.size(layer, "size")));
+              Draft.isExisting(layer)
+                  ? FieldValues.existing(
+                      name,
+                      over,
+                      layer,
+                      new ExistingDevice.Partition(
+                          Integer.parseInt(FieldValues.text(layer, "number"))))
+                  : new Layer.Partition(
+                      name, over, FieldValues.nodes(layer), FieldValues.size(layer, "size")));
 
   static final LayerType BTRFS = fileSystem("btrfs", LayerPages.BTRFS, withSnapshots());
   static final LayerType EXT4 = fileSystem("ext4", LayerPages.EXT4, withoutSnapshots("ext4"));
@@ -158,6 +177,10 @@ public final class LayerGrammar {
         BackupGrammar.before("the backup snapshot is taken, on the node"),
         BackupGrammar.trialOfFiles(),
         BackupGrammar.ofLayer());
+  }
+
+  static Key existing(String doc) {
+    return Key.optional("existing", new Shape.Flag(), "false", doc, "true");
   }
 
   static Key mount() {

@@ -19,8 +19,16 @@ public record LayerPage(
     refuses = List.copyOf(refuses);
   }
 
-  /** The page of the layer's type. */
+  /** The page of the layer's type. Most of its prose does not hold for an existing device. */
   public static LayerPage of(Layer layer) {
-    return LayerGrammar.type(layer.type()).page();
+    LayerPage page = LayerGrammar.type(layer.type()).page();
+    return layer instanceof Layer.Existing
+        ? new LayerPage(
+            page.title(),
+            "A device that was there before Cairn: the layer has `existing: true`.",
+            List.of(LayerPages.EXISTING),
+            page.refuses(),
+            page.example())
+        : page;
   }
 }

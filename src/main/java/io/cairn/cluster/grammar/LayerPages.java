@@ -8,6 +8,9 @@ final class LayerPages {
   private static final String BLANK_DISK =
       "A device that is not blank: it has a signature, a mount or a holder.";
 
+  static final String EXISTING =
+      "With `existing: true`, shows the device in `cairn status`, and builds on it if it is blank. Cairn never creates, resizes, repairs or removes such a device.";
+
   static final LayerPage PARTITION =
       new LayerPage(
           "Partition",
@@ -17,9 +20,11 @@ final class LayerPages {
           List.of(
               "Creates a GPT partition table on a blank disk, and the partition, aligned to 1 MiB.",
               "Gives both peers of a DRBD resource the same number of sectors.",
-              "Identifies the partition by its label."),
+              "Identifies the partition by its label.",
+              "On a GPT disk with an `existing` partition, creates the partition behind the last one.",
+              EXISTING),
           List.of(
-              "A disk with a signature, or with a partition table that Cairn did not create.",
+              "A disk with a signature, or with a partition table that Cairn did not create and no `existing` partition.",
               "A partition after one that takes the rest of the disk.",
               "A size that is not in whole MiB."),
           """

@@ -8,6 +8,7 @@ import static io.cairn.cluster.grammar.LayerGrammar.typeKey;
 
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.graph.AutoExtend;
+import io.cairn.graph.ExistingDevice;
 import io.cairn.graph.Layer;
 import io.cairn.graph.RaidLevel;
 import java.util.Arrays;
@@ -75,12 +76,8 @@ final class VolumeGrammar {
                       "The physical volumes: one device or a list. With `existing`, only `on` and `cache` need it.",
                       "[hdd, ssd]"),
                   nodes(),
-                  Key.optional(
-                      "existing",
-                      new Shape.Flag(),
-                      "false",
-                      "Whether the volume group is already there, such as the system's. Cairn manages its own logical volumes in it, and changes nothing else.",
-                      "true"))
+                  LayerGrammar.existing(
+                      "Whether the volume group is already there, such as the system's. Cairn manages its own logical volumes in it, and changes nothing else."))
               .instead("over", "existing"),
           VolumePages.GROUP,
           (name, over, layer) ->
@@ -105,13 +102,19 @@ final class VolumeGrammar {
                       "A cache on a faster device.",
                       "{ on: ssd, size: 4G }"),
                   was(),
-                  BackupGrammar.ofLayer())
+                  BackupGrammar.ofLayer(),
+                  LayerGrammar.existing(
+                      "Whether the logical volume is already there, in an existing volume group. Cairn then never changes it, and it takes no `size`."))
+              .instead("size", "existing")
               .elsewhere(
                   "snapshots",
                   "a snapshot of a thick volume needs as much space again, and slows every write; use a thin volume (thin), or"
                       + " 'cairn snapshot create'"),
           VolumePages.VOLUME,
-          VolumeBuilder::volume);
+          (name, over, layer) ->
+              Draft.isExisting(layer)
+                  ? FieldValues.existing(name, over, layer, new ExistingDevice.Volume())
+                  : VolumeBuilder.volume(name, over, layer));
 
   static final LayerType POOL =
       new LayerType(
@@ -184,13 +187,21 @@ final class VolumeGrammar {
         List.of(ProvidedKind.DISK, ProvidedKind.PARTITION, ProvidedKind.VOLUME),
         "The members of an array are disks, partitions or volumes.",
         Form.of(
-            typeKey(level.word()),
-            overSeveral(
-                "The member devices, at least " + level.leastMembers() + ", ideally of equal size.",
-                VolumePages.members(level)),
-            nodes()),
+                typeKey(level.word()),
+                overSeveral(
+                    "The member devices, at least "
+                        + level.leastMembers()
+                        + ", ideally of equal size. Optional with `existing`.",
+                    VolumePages.members(level)),
+                nodes(),
+                LayerGrammar.existing(
+                    "Whether the array is already there: /dev/md0 for a layer `md0`, /dev/md/home for a layer `home`. Cairn then never changes it."))
+            .instead("over", "existing"),
         VolumePages.array(level),
-        (name, over, layer) -> new Layer.Raid(name, over, FieldValues.nodes(layer), level));
+        (name, over, layer) ->
+            Draft.isExisting(layer)
+                ? FieldValues.existing(name, over, layer, new ExistingDevice.Array(level))
+                : new Layer.Raid(name, over, FieldValues.nodes(layer), level));
   }
 
   private static Key was() {

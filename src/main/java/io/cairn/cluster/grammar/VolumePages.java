@@ -24,7 +24,7 @@ final class VolumePages {
           List.of(
               "A device that is not blank: it has a signature, a mount or a holder.",
               "Several DRBD resources, or one mixed with other devices: they would not fail over together.",
-              "With `existing`: a group that is missing, has extents of another size than 4 MiB, or is over DRBD or any other layer. `cairn lab up` refuses the file.",
+              "With `existing`: a group that is missing, has extents of another size than 4 MiB, or is over DRBD or a layer that Cairn creates.",
               "A name that exists in /dev, because volumes appear as /dev/GROUP/VOLUME."),
           """
           hdd: { type: raid1, over: [/dev/disk/by-id/virtio-hdd1, /dev/disk/by-id/virtio-hdd2] }
@@ -43,7 +43,8 @@ final class VolumePages {
               "Allocates the volume on the physical volumes named by `on`.",
               "Computes the space for the cache metadata and its spare.",
               "Changes the cache online: a cache that is no longer declared is flushed and detached; a change of size,"
-                  + " device or type recreates it; the mode changes in place. Changing only `metadata` has no effect."),
+                  + " device or type recreates it; the mode changes in place. Changing only `metadata` has no effect.",
+              LayerPages.EXISTING),
           List.of(
               "A size that exceeds the group's free space.",
               "A cache on a device that also holds the volume.",
@@ -98,7 +99,8 @@ final class VolumePages {
             "Creates the array only from provably blank members.",
             "Assembles the array at every boot from its members' superblocks, under the layer's name.",
             "Shows failed and missing members, and resync progress.",
-            growth(level)),
+            growth(level),
+            LayerPages.EXISTING),
         List.of(
             "Fewer than "
                 + level.leastMembers()

@@ -106,6 +106,7 @@ final class DeclaredSizes {
       boolean takes = offer == ProvidedKind.VOLUME || offer == ProvidedKind.POOL;
       if (takes
           && isWhole(layer)
+          && !layer.omits("size")
           && Draft.over(layer, node).stream().anyMatch(w -> w.text().equals(group))) {
         found.add(GraphBuilder.layer(new LayerName(name), layer));
       }

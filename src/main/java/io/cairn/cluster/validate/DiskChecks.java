@@ -7,6 +7,7 @@ import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.diagnostic.ProblemCode;
 import io.cairn.graph.DevicePath;
+import io.cairn.graph.ExistingDevice;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,10 +66,20 @@ final class DiskChecks {
           .filter(Draft::isDisk)
           .filter(over -> StackChecks.fits(draft, layer, over))
           .distinct()
-          .map(over -> new Use(name, Draft.type(layer).offers(), over))
+          .map(over -> use(name, layer, over))
           .forEach(
               use -> alone(use, uses.computeIfAbsent(use.wholeDisk(), _ -> new ArrayList<>())));
     }
+  }
+
+  /** An existing partition counts as a use of its own device, which nothing else may name. */
+  private static Use use(String name, Value.Fields layer, Value.Word over) {
+    return layer
+        .word("number")
+        .map(number -> new ExistingDevice.Partition(Integer.parseInt(number.text())))
+        .map(partition -> partition.pathOn(over.text()))
+        .map(path -> new Use(name, ProvidedKind.DISK, new Value.Word(over.at(), path)))
+        .orElseGet(() -> new Use(name, Draft.type(layer).offers(), over));
   }
 
   /** Checks the use against earlier uses of the same disk and of its partitions. */

@@ -155,7 +155,8 @@ final class SizeChecks {
     Map<String, String> taken = new HashMap<>();
     for (String name : stack.on(node)) {
       Value.Fields layer = draft.layer(name);
-      boolean partition = Draft.type(layer).offers() == ProvidedKind.PARTITION;
+      boolean partition =
+          Draft.type(layer).offers() == ProvidedKind.PARTITION && !Draft.isExisting(layer);
       Optional<Value.Word> disk =
           Draft.over(layer, node).stream().filter(_ -> partition).findFirst();
       disk.flatMap(over -> Optional.ofNullable(taken.get(over.text())))

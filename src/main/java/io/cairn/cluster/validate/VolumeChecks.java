@@ -45,7 +45,7 @@ final class VolumeChecks {
         .forEach(
             (name, layer) -> {
               ProvidedKind offer = Draft.type(layer).offers();
-              if (offer == ProvidedKind.VOLUME) {
+              if (offer == ProvidedKind.VOLUME && !Draft.isExisting(layer)) {
                 layer.value("on").ifPresent(on -> inGroup(name, layer, on));
                 besideCache(name, layer);
                 layer.fields("cache").ifPresent(cache -> cache(name, layer, cache));

@@ -118,7 +118,11 @@ final class VolumeNameChecks {
         .forEach(
             (name, layer) -> {
               switch (Draft.type(layer).offers()) {
-                case ARRAY -> array(name, layer);
+                case ARRAY -> {
+                  if (!Draft.isExisting(layer)) {
+                    array(name, layer);
+                  }
+                }
                 case GROUP -> group(name, layer);
                 case VOLUME, POOL, THIN -> volume(name, layer);
                 case DISK,

@@ -44,7 +44,11 @@ public final class DiskEngine implements BlockProvider {
   public List<Probe> probes(Cluster cluster, NodeName node) {
     return cluster.disksOf(node).entrySet().stream()
         .filter(disk -> disk.getValue().stream().anyMatch(Layer.Partition.class::isInstance))
-        .map(disk -> BlankDevice.probe(disk.getKey().text()))
+        .map(
+            disk ->
+                DiskView.isShared(disk.getValue())
+                    ? PartitionTable.probe(disk.getKey())
+                    : BlankDevice.probe(disk.getKey().text()))
         .toList();
   }
 

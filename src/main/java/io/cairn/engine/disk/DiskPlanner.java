@@ -22,6 +22,9 @@ record DiskPlanner(DiskView view, Context context) {
   List<Step> steps() {
     List<Step> steps = new ArrayList<>();
     Optional<Device> disk = view.disk();
+    if (disk.isPresent() && view.shared().isPresent()) {
+      return new SharedDiskPlanner(view, view.shared().get(), context).steps();
+    }
     if (disk.isEmpty() || !view.foreign().isEmpty()) {
       return steps;
     }
@@ -75,6 +78,9 @@ record DiskPlanner(DiskView view, Context context) {
 
   /** Deletes the layer's partition, if it exists. */
   Optional<Step> delete(Layer.Partition layer) {
+    if (view.shared().isPresent()) {
+      return new SharedDiskPlanner(view, view.shared().get(), context).delete(layer);
+    }
     if (view.partition(layer).isEmpty() || view.disk().isEmpty()) {
       return Optional.empty();
     }

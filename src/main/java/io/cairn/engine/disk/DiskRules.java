@@ -43,9 +43,13 @@ final class DiskRules {
     }
     List<Finding> findings = new ArrayList<>();
     Device disk = view.disk().get();
-    used(view, disk, facts).or(() -> foreign(view, disk, facts)).ifPresent(findings::add);
-    if (view.wanted().compareTo(disk.size()) > 0) {
-      findings.add(tooSmall(view, disk));
+    if (view.shared().isPresent()) {
+      findings.addAll(new SharedDiskRules(view, view.shared().get()).findings());
+    } else {
+      used(view, disk, facts).or(() -> foreign(view, disk, facts)).ifPresent(findings::add);
+      if (view.wanted().compareTo(disk.size()) > 0) {
+        findings.add(tooSmall(view, disk));
+      }
     }
     for (Layer.Partition layer : view.declared()) {
       new PartitionGrowth(view, context).finding(layer).ifPresent(findings::add);
@@ -85,7 +89,7 @@ final class DiskRules {
                 "a blank disk, or only the partitions " + names(view))
             .because(
                 "The current user of the disk would lose its data.",
-                "Name another disk in the cluster file. To see the contents of this disk, on "
+                "Name another disk in the cluster file. To use the free space behind this disk's partitions, declare one of them with 'existing: true'. To see the contents of this disk, on "
                     + view.node()
                     + ":\n  lsblk --fs "
                     + view.path()));
@@ -199,7 +203,11 @@ final class DiskRules {
                     .partition(layer)
                     .map(Device::size)
                     .or(() -> layer.size().map(DiskView::whole).map(Size::new))
-                    .or(() -> view.disk().map(Device::size))
+                    .or(
+                        () ->
+                            view.shared().isPresent()
+                                ? view.size(layer)
+                                : view.disk().map(Device::size))
                     .stream())
         .findFirst();
   }

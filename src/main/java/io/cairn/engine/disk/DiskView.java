@@ -4,6 +4,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.fact.BlockDevices.Device;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.DevicePath;
+import io.cairn.graph.ExistingDevice;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.unit.Size;
@@ -16,13 +17,15 @@ import java.util.Optional;
  * @param declared its declared partitions, in file order
  * @param disk the device, if it exists
  * @param partitions its existing partitions
+ * @param shared its table, if the file declares a partition on it as existing
  */
 record DiskView(
     NodeName node,
     DevicePath path,
     List<Layer.Partition> declared,
     Optional<Device> disk,
-    List<Device> partitions) {
+    List<Device> partitions,
+    Optional<PartitionTable> shared) {
   /** The space before the first partition, and after the last one for the backup GPT. */
   static final Size TABLE = Size.mebibytes(2);
 
@@ -33,7 +36,7 @@ record DiskView(
 
   static List<DiskView> of(NodeName node, NodeFacts facts, Context context) {
     return context.cluster().disksOf(node).entrySet().stream()
-        .map(entry -> of(node, facts, entry.getKey(), partitions(entry.getValue())))
+        .map(entry -> of(node, facts, entry.getKey(), entry.getValue()))
         .filter(view -> !view.declared().isEmpty())
         .toList();
   }
@@ -45,11 +48,21 @@ record DiskView(
         .toList();
   }
 
-  private static DiskView of(
-      NodeName node, NodeFacts facts, DevicePath path, List<Layer.Partition> declared) {
+  private static DiskView of(NodeName node, NodeFacts facts, DevicePath path, List<Layer> layers) {
     Optional<Device> disk = facts.blocks().at(path);
     return new DiskView(
-        node, path, declared, disk, disk.map(facts.blocks()::over).orElse(List.of()));
+        node,
+        path,
+        partitions(layers),
+        disk,
+        disk.map(facts.blocks()::over).orElse(List.of()),
+        isShared(layers) ? Optional.of(PartitionTable.of(path, facts)) : Optional.empty());
+  }
+
+  /** Whether a disk with these layers has partitions of the administrator's. */
+  static boolean isShared(List<Layer> layers) {
+    return layers.stream()
+        .anyMatch(layer -> layer instanceof Layer.Existing(_, _, _, ExistingDevice.Partition _));
   }
 
   /** The layer's partition, if it exists. */
@@ -63,11 +76,45 @@ record DiskView(
     return partition(layer)
         .map(Device::size)
         .or(() -> layer.size().map(DiskView::whole).map(Size::new))
-        .or(
-            () ->
-                disk.map(Device::size)
-                    .filter(all -> all.compareTo(wanted()) > 0)
-                    .map(all -> new Size(all.bytes() - wanted().bytes())));
+        .or(this::rest);
+  }
+
+  /** The size of a new partition without a declared one. */
+  private Optional<Size> rest() {
+    long bytes =
+        shared.isPresent()
+            ? freeBehind().bytes() - sum(missing())
+            : disk.map(all -> all.size().bytes() - wanted().bytes()).orElse(0L);
+    return bytes > 0 ? Optional.of(new Size(bytes)) : Optional.empty();
+  }
+
+  /** The declared partitions that the kernel does not have. */
+  List<Layer.Partition> missing() {
+    return declared.stream().filter(layer -> partition(layer).isEmpty()).toList();
+  }
+
+  /** The whole MiB between the last partition and the backup GPT. */
+  Size freeBehind() {
+    long used =
+        partitions.stream()
+            .mapToLong(
+                p -> whole(new Size(p.start().map(Size::bytes).orElse(0L) + p.size().bytes())))
+            .max()
+            .orElse(0);
+    long end =
+        disk.map(all -> ((all.size().bytes() - DiskCommands.END * 512L) >> 20) << 20).orElse(0L);
+    return new Size(Math.max(0, end - used));
+  }
+
+  /** The space for the missing partitions; one without a size needs at least 1 MiB. */
+  Size wantedBehind() {
+    return new Size(
+        sum(missing())
+            + (missing().stream().filter(layer -> layer.size().isEmpty()).count() << 20));
+  }
+
+  private static long sum(List<Layer.Partition> layers) {
+    return layers.stream().flatMap(layer -> layer.size().stream()).mapToLong(DiskView::whole).sum();
   }
 
   /** The partitions on the disk that are not declared. */
@@ -87,9 +134,7 @@ record DiskView(
 
   /** The sum of the declared sizes; a partition that takes the rest counts as zero. */
   Size wanted() {
-    return new Size(
-        declared.stream().flatMap(l -> l.size().stream()).mapToLong(DiskView::whole).sum()
-            + TABLE.bytes());
+    return new Size(sum(declared) + TABLE.bytes());
   }
 
   /** Rounds up to whole MiB, so that the next partition is aligned. */

@@ -100,12 +100,19 @@ record PartitionGrowth(DiskView view, Context context) {
         .guard(commands.isDisk(view.disk().orElseThrow().size()))
         .guard(commands.isAlone(layer, start, has, end))
         .runs(context.beforeItGrows(layer, view.node()))
-        .runs(commands.grow(layer, size), Command.SETTLE)
+        .runs(grow(layer, size), Command.SETTLE)
         .check(commands.isAlone(layer, start, size, end))
         .needs(Condition.node("packages", view.node()))
         .needs(context.abovePrepared(layer, view.node()))
         .provides(Condition.grown(layer.name(), view.node()))
         .build();
+  }
+
+  private Command grow(Layer.Partition layer, Size size) {
+    Command grow = new DiskCommands(view.path()).grow(layer, size);
+    return view.shared().isPresent()
+        ? new SharedDiskCommands(view.path()).keepingBootFlag(grow)
+        : grow;
   }
 
   /** The reason why the partition cannot reach its declared size or use the free space. */

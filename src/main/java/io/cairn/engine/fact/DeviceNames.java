@@ -3,6 +3,7 @@ package io.cairn.engine.fact;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DevicePath;
+import io.cairn.graph.ExistingDevice;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
@@ -23,9 +24,21 @@ public final class DeviceNames {
       case Layer.Raid _ ->
           Optional.of(new DevicePath("/dev/disk/by-id/md-name-" + array(layer.name(), node)));
       case Layer.Volume _ -> group(layer, node, cluster).map(vg -> mapped(vg, layer.name()));
+      case Layer.Existing existing -> Optional.of(existing(existing, node, cluster));
       // a DRBD minor number is allocated later; the others are not block devices
       case Layer.Drbd _, Layer.VolumeGroup _, Layer.ThinPool _, Layer.FileSystem _, Layer.Top _ ->
           Optional.empty();
+    };
+  }
+
+  /** The device of an existing partition, array or logical volume on that node. */
+  public static DevicePath existing(Layer.Existing layer, NodeName node, Cluster cluster) {
+    return switch (layer.kind()) {
+      case ExistingDevice.Partition partition ->
+          new DevicePath(partition.pathOn(cluster.below(layer, node).text()));
+      case ExistingDevice.Array _ -> ExistingDevice.Array.path(layer.name());
+      case ExistingDevice.Volume _ ->
+          mapped(new LayerName(cluster.below(layer, node).text()), layer.name());
     };
   }
 

@@ -46,7 +46,8 @@ record FileSystemGuards(Layer.FileSystem layer, NodeName node, DevicePath device
 
   private List<Guard> isOf(Layer lower) {
     return switch (lower) {
-      case Layer.Partition _, Layer.Raid _, Layer.Volume _ -> List.of(isBlockDevice());
+      case Layer.Partition _, Layer.Raid _, Layer.Existing _, Layer.Volume _ ->
+          List.of(isBlockDevice());
       case Layer.Drbd drbd ->
           List.of(Guard.isDeviceOf(drbd.name(), device), Guard.isPrimary(drbd.name()));
       case Layer.VolumeGroup _, Layer.ThinPool _, Layer.FileSystem _, Layer.Top _ ->

@@ -143,6 +143,7 @@ final class FileSystemPlanner {
             .mark(mounted().isPresent() ? PlanSymbol.CHANGE : PlanSymbol.CREATE)
             .runs(commands)
             .needs(Condition.node("packages", node))
+            .provides(new FileSystemClaim(layer, node, context.cluster()).written())
             .provides(Condition.ready(layer.name(), node));
     if (needsPoint) {
       step.guard(guards.isNotMounted()).guard(guards.isEmptyDirectory());
@@ -257,6 +258,7 @@ final class FileSystemPlanner {
     }
     return step.runs(Command.SETTLE)
         .check(guards.isOurs())
+        .needs(new FileSystemClaim(layer, node, context.cluster()).written())
         .needs(needed(layer, node, context))
         .provides(Condition.ready(layer.name(), node))
         .build();

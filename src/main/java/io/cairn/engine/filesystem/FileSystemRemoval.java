@@ -42,6 +42,9 @@ final class FileSystemRemoval {
 
   private List<Step> on(NodeName node, FileSystemFacts facts) {
     List<Step> steps = new ArrayList<>();
+    if (new FileSystemClaim(layer, node, context.cluster()).isMissing(facts.node())) {
+      return steps;
+    }
     SnapshotUnits.destroy(layer, node, context).ifPresent(steps::add);
     if (facts.node().mounts().at(layer.mount()).isPresent()) {
       steps.add(FileSystemPlanner.unmount(layer, node, context));
@@ -117,6 +120,7 @@ final class FileSystemRemoval {
           .forEach(each -> step.needs(Condition.stopped(layer.name(), each)));
     }
     return step.check(guards.isBlank())
+        .provides(new FileSystemClaim(layer, node, context.cluster()).released())
         .needs(above(node))
         .needs(FileSystemPlanner.needed(layer, node, context))
         .needs(Condition.stopped(layer.name(), node))
@@ -140,6 +144,7 @@ final class FileSystemRemoval {
         .runs(
             new FstrimTimer(node, context.cluster()).end(layer, facts.node(), context::mayDestroy))
         .runs(FileSystemCommands.remove(layer))
+        .needs(new FileSystemClaim(layer, node, context.cluster()).released())
         .needs(above(node))
         .needs(Condition.stopped(layer.name(), node))
         .provides(Condition.gone(layer.name(), node))

@@ -50,7 +50,13 @@ final class FileSystemRules {
               () ->
                   facts
                       .content(device)
-                      .flatMap(content -> foreign(layer, node, device, content, facts)))
+                      .flatMap(
+                          content ->
+                              foreign(
+                                  new FileSystemClaim(layer, node, context.cluster()),
+                                  device,
+                                  content,
+                                  facts)))
           .ifPresent(findings::add);
     }
     mount
@@ -157,11 +163,10 @@ final class FileSystemRules {
   }
 
   private static Optional<Finding> foreign(
-      Layer.FileSystem layer,
-      NodeName node,
-      DevicePath device,
-      DeviceSignature content,
-      FileSystemFacts facts) {
+      FileSystemClaim claim, DevicePath device, DeviceSignature content, FileSystemFacts facts) {
+    Layer.FileSystem layer = claim.layer();
+    NodeName node = claim.node();
+    boolean mayBeOurs = !claim.isMissing(facts.node());
     String seen =
         switch (content) {
           case DeviceSignature.Blank _
@@ -170,9 +175,10 @@ final class FileSystemRules {
           case DeviceSignature.Blank _ -> BlankDevice.seen(facts.node(), device).orElse("");
           case DeviceSignature.Unknown _ -> "";
           case DeviceSignature.Ambiguous _ -> "several conflicting signatures";
-          case DeviceSignature.Holds holds -> isOurs(holds, layer) ? "" : holds.inWords();
+          case DeviceSignature.Holds holds ->
+              mayBeOurs && isOurs(holds, layer) ? "" : holds.inWords();
           case DeviceSignature.Unfinished(var of) ->
-              isOurs(of, layer) ? "" : "an unfinished " + of.inWords();
+              mayBeOurs && isOurs(of, layer) ? "" : "an unfinished " + of.inWords();
         };
     if (seen.isEmpty()) {
       return Optional.empty();
@@ -182,13 +188,17 @@ final class FileSystemRules {
             .at(Location.on(node, device))
             .saw(
                 seen,
-                "a blank device, or %s labelled %s"
-                    .formatted(layer.format().word(), Label.of(layer)))
+                !mayBeOurs
+                    ? "a blank device"
+                    : "a blank device, or %s labelled %s"
+                        .formatted(layer.format().word(), Label.of(layer)))
             .because(
                 "Creating "
                     + layer.name()
                     + " would destroy this data, and Cairn does not destroy data that it did not create.",
-                wayOut(layer, node, device, content, facts)));
+                mayBeOurs
+                    ? wayOut(layer, node, device, content, facts)
+                    : BlankDevice.advice(node, device)));
   }
 
   /** Never suggests wiping a device that is in use, or that Cairn formatted for this layer. */

@@ -32,6 +32,7 @@ record RedeclaredFileSystem(
     Optional<Device> device =
         facts.node().blocks().at(path).filter(d -> facts.node().blocks().over(d).isEmpty());
     if (device.isPresent()
+        && !new FileSystemClaim(layer, node, context.cluster()).isMissing(facts.node())
         && facts.content(path).orElseThrow() instanceof DeviceSignature.Holds holds
         && holds.type().equals(layer.format().word())) {
       List<String> mounts = mountPoints(device.get());
@@ -70,7 +71,10 @@ record RedeclaredFileSystem(
         () ->
             label
                 .filter(LayerName::isValid)
-                .filter(_ -> context.cluster().below(layer, node) instanceof Below.OnLayer));
+                .filter(
+                    _ ->
+                        context.cluster().below(layer, node) instanceof Below.OnLayer(var lower)
+                            && !context.cluster().layer(lower).isExisting()));
   }
 
   private Finding named(

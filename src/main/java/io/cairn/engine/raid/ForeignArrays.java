@@ -8,6 +8,7 @@ import io.cairn.engine.NodeState;
 import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.fact.BlockDevices.Device;
 import io.cairn.engine.fact.NodeFacts;
+import io.cairn.graph.Cluster;
 import io.cairn.graph.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param views the declared arrays on the node
  */
-record ForeignArrays(NodeName node, List<RaidView> views, NodeFacts facts) {
+record ForeignArrays(NodeName node, List<RaidView> views, NodeFacts facts, Cluster cluster) {
   ForeignArrays {
     views = List.copyOf(views);
   }
@@ -44,7 +45,20 @@ record ForeignArrays(NodeName node, List<RaidView> views, NodeFacts facts) {
     return all().flatMap(other -> finding(other).stream()).toList();
   }
 
+  /** The warning for an array of the administrator's that lacks members. */
+  static Optional<Finding> degraded(
+      MdArray array, NodeName node, NodeFacts facts, Cluster cluster) {
+    ForeignArrays arrays = new ForeignArrays(node, List.of(), facts, cluster);
+    return arrays.finding(arrays.other(array));
+  }
+
+  /** Those that are declared as existing are shown as layers instead. */
   private Stream<Other> all() {
+    return notCairns()
+        .filter(other -> !ExistingArrays.declares(other.path(), node, facts, cluster));
+  }
+
+  private Stream<Other> notCairns() {
     RaidFacts raid = RaidFacts.of(facts);
     return raid.unknown().isEmpty()
         ? raid.arrays().stream().filter(array -> isOther(array, raid)).map(this::other)

@@ -141,7 +141,8 @@ public final class RaidEngine implements BlockProvider {
                         new ForeignArrays(
                             node,
                             views.stream().filter(view -> view.node().equals(node)).toList(),
-                            facts))
+                            facts,
+                            context.cluster()))
                 .toList());
   }
 

@@ -41,7 +41,8 @@ record RaidFacts(
         contents(members.orElseThrow().out()));
   }
 
-  private static Optional<String> why(Optional<Reply> reply) {
+  /** The reason why the reply tells nothing; empty if it does. */
+  static Optional<String> why(Optional<Reply> reply) {
     if (reply.isEmpty()) {
       return Optional.of("not probed");
     }

@@ -47,6 +47,10 @@ final class RaidProbes {
 
   private RaidProbes() {}
 
+  static Probe arrays() {
+    return new Probe(ARRAYS, ARRAYS_SCRIPT);
+  }
+
   static List<Probe> of(Cluster cluster, NodeName node) {
     List<Layer.Raid> arrays = on(cluster, node);
     if (arrays.isEmpty()) {
@@ -58,7 +62,7 @@ final class RaidProbes {
             .flatMap(array -> paths(array, node, cluster).stream())
             .map(Shell::quote)
             .collect(Collectors.joining(" "));
-    probes.add(new Probe(ARRAYS, ARRAYS_SCRIPT));
+    probes.add(arrays());
     probes.add(new Probe(MEMBERS, membersScript(paths)));
     probes.add(Probe.file(CONFIG));
     probes.addAll(DegradedStart.probes());

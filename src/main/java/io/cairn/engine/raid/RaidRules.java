@@ -7,6 +7,8 @@ import io.cairn.engine.Context;
 import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.fact.BlockDevices.Device;
 import io.cairn.engine.step.BlankDevice;
+import io.cairn.graph.LayerName;
+import io.cairn.graph.NodeName;
 import io.cairn.graph.RaidLevel;
 import io.cairn.graph.unit.Size;
 import java.util.ArrayList;
@@ -20,7 +22,8 @@ final class RaidRules {
 
   static List<Finding> of(RaidView view, Context context) {
     if (view.facts().unknown().isPresent()) {
-      return List.of(unknown(view));
+      return List.of(
+          unknown(view.node(), view.layer().name(), view.facts().unknown().orElseThrow()));
     }
     List<Finding> findings = new ArrayList<>();
     if (view.isHalfMade() || view.isAssembledHalfway()) {
@@ -56,13 +59,13 @@ final class RaidRules {
     return Location.on(view.node(), view.layer().name());
   }
 
-  private static Finding unknown(RaidView view) {
+  static Finding unknown(NodeName node, LayerName array, String why) {
     return Finding.error(Code.RAID_UNREADABLE)
-        .at(place(view))
-        .saw(view.facts().unknown().orElseThrow(), "a list of the node's arrays")
+        .at(Location.on(node, array))
+        .saw(why, "a list of the node's arrays")
         .because(
             "Cairn does not assume that an array is absent when it cannot check.",
-            "Check on " + view.node() + ":\n  cat /proc/mdstat");
+            "Check on " + node + ":\n  cat /proc/mdstat");
   }
 
   /** The finding for the existing array of that name. */

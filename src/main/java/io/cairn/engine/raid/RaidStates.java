@@ -7,9 +7,11 @@ import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.LayerState.Sync;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** The status of an array on each node. */
 record RaidStates(Layer.Raid layer, Context context) {
@@ -39,7 +41,9 @@ record RaidStates(Layer.Raid layer, Context context) {
           findings);
     }
     return view.array()
-        .map(array -> existing(view, array, findings))
+        .map(
+            array ->
+                of(layer.name(), view.node(), array, detail(array, view::declaredName), findings))
         .orElseGet(() -> missing(view, findings));
   }
 
@@ -53,10 +57,18 @@ record RaidStates(Layer.Raid layer, Context context) {
         view.node(), isLost ? Health.FAILED : Health.ABSENT, Activity.ABSENT, detail, findings);
   }
 
-  private LayerState existing(RaidView view, MdArray array, List<Finding> findings) {
-    Activity activity = activity(array);
+  /** The state of an array that the kernel knows. */
+  static LayerState of(
+      LayerName name, NodeName node, MdArray array, String detail, List<Finding> findings) {
     LayerState state =
-        state(view.node(), health(array, findings), activity, detail(view, array), findings);
+        new LayerState(
+            name,
+            node,
+            health(array, findings),
+            activity(array),
+            detail,
+            Optional.empty(),
+            findings);
     return array
         .work()
         .map(
@@ -103,14 +115,14 @@ record RaidStates(Layer.Raid layer, Context context) {
         : Optional.of("resync").filter(_ -> array.resync() == MdArray.Resync.PENDING);
   }
 
-  private static String detail(RaidView view, MdArray array) {
+  static String detail(MdArray array, UnaryOperator<String> memberName) {
     int working = (int) array.members().stream().filter(MdArray.Member::isInSync).count();
     StringBuilder detail =
         new StringBuilder("%s, %d of %d members".formatted(array.path(), working, array.wanted()));
     if (!array.faulty().isEmpty()) {
       detail
           .append(", failed: ")
-          .append(String.join(", ", array.faulty().stream().map(view::declaredName).toList()));
+          .append(String.join(", ", array.faulty().stream().map(memberName).toList()));
     }
     waiting(array)
         .ifPresent(it -> detail.append(", %s pending until the first write".formatted(it)));

@@ -24,13 +24,14 @@ public final class BlankDevice {
   private BlankDevice() {}
 
   /**
-   * Whether a device may hold data that predates Cairn. Resources, arrays and volumes cannot: they
-   * are created on devices that were proven blank.
+   * Whether a device may hold data that predates Cairn. Its own resources, arrays and volumes
+   * cannot: they are created on devices that were proven blank.
    */
   public static boolean isToBeProven(Below.Ground device, Cluster cluster) {
     return switch (device) {
       case Below.OnDisk _ -> true;
-      case Below.OnLayer(var lower) -> cluster.layer(lower) instanceof Layer.Partition;
+      case Below.OnLayer(var lower) ->
+          cluster.layer(lower) instanceof Layer.Partition || cluster.layer(lower).isExisting();
     };
   }
 

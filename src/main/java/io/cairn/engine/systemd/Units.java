@@ -39,7 +39,8 @@ public final class Units {
   public static Optional<String> active(Layer layer, Cluster cluster) {
     return switch (layer) {
       // volumes are activated and deactivated with their group
-      case Layer.Partition _, Layer.Raid _, Layer.Volume _, Layer.ThinPool _ -> Optional.empty();
+      case Layer.Partition _, Layer.Raid _, Layer.Existing _, Layer.Volume _, Layer.ThinPool _ ->
+          Optional.empty();
       case Layer.VolumeGroup group -> Optional.of(group(group.name()));
       case Layer.Drbd drbd -> Optional.of("cairn-primary-" + drbd.name() + ".service");
       case Layer.FileSystem fileSystem -> Optional.of(mount(fileSystem.mount()));
@@ -76,7 +77,11 @@ public final class Units {
             switch (cluster.layer(name)) {
               case Layer.VolumeGroup group when startsAtBoot(group, cluster) ->
                   List.of(group(name));
-              case Layer.Partition _, Layer.Raid _, Layer.Volume _, Layer.ThinPool _ ->
+              case Layer.Partition _,
+                  Layer.Raid _,
+                  Layer.Existing _,
+                  Layer.Volume _,
+                  Layer.ThinPool _ ->
                   groupsBelow(cluster.layer(name), node, cluster);
               // these have their own units, which wait for the groups
               case Layer.VolumeGroup _, Layer.Drbd _, Layer.FileSystem _, Layer.Top _ -> List.of();

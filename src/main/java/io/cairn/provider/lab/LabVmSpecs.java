@@ -3,7 +3,6 @@ package io.cairn.provider.lab;
 import io.cairn.graph.Bond;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DevicePath;
-import io.cairn.graph.Layer;
 import io.cairn.graph.Network;
 import io.cairn.graph.NetworkName;
 import io.cairn.graph.Node;
@@ -45,7 +44,6 @@ final class LabVmSpecs {
 
   /** The VMs, in the order of the file. */
   static List<LabVmSpec> of(Cluster cluster) {
-    cluster.bottomUp().forEach(LabVmSpecs::refuseExisting);
     List<Network> networks = networks(cluster);
     Map<NetworkName, NetworkName> segments = segments(networks, cluster);
     List<LabVmSpec> vms = new ArrayList<>();
@@ -67,17 +65,6 @@ final class LabVmSpecs {
               nics));
     }
     return List.copyOf(vms);
-  }
-
-  private static void refuseExisting(Layer layer) {
-    if (layer instanceof Layer.VolumeGroup group && group.isExisting()) {
-      throw new LabFailure(
-          "The lab's VMs have no volume group "
-              + group.name()
-              + ", which has 'existing: true'. In a copy of the cluster file, replace that key with 'over: /dev/disk/by-id/virtio-"
-              + group.name()
-              + "'.");
-    }
   }
 
   /**

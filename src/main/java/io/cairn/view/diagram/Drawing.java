@@ -223,7 +223,7 @@ record Drawing(
 
     private static Kind kind(Layer layer) {
       return switch (layer) {
-        case Layer.Partition _, Layer.Raid _, Layer.Lvm _ -> Kind.BLOCK;
+        case Layer.Partition _, Layer.Raid _, Layer.Existing _, Layer.Lvm _ -> Kind.BLOCK;
         case Layer.Drbd _ -> Kind.REPLICA;
         case Layer.FileSystem _ -> Kind.FILES;
         case Layer.Top _ -> Kind.CONTAINER;

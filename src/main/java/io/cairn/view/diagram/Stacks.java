@@ -74,7 +74,8 @@ public record Stacks(Cluster cluster, Optional<LiveState> live, Glyphs glyphs) {
               .map(LayerState.Fill::total)
               .or(() -> known(layer, node));
       case Layer.FileSystem _, Layer.Top _ -> Optional.empty();
-      case Layer.Partition _, Layer.Raid _, Layer.Volume _, Layer.Drbd _ -> known(layer, node);
+      case Layer.Partition _, Layer.Raid _, Layer.Existing _, Layer.Volume _, Layer.Drbd _ ->
+          known(layer, node);
     };
   }
 

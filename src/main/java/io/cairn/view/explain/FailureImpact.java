@@ -3,6 +3,7 @@ package io.cairn.view.explain;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cache;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.ExistingDevice;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
@@ -63,6 +64,7 @@ record FailureImpact(List<Layer> fails, List<Layer> holds, List<Layer> uncached)
     private void hit(Layer layer, Layer failed) {
       boolean isRedundant =
           layer instanceof Layer.Raid
+              || layer instanceof Layer.Existing(_, _, _, ExistingDevice.Array _)
               || (layer instanceof Layer.Drbd && cluster.nodesOf(layer).size() > 1);
       if (isRedundant) {
         holds.add(layer);

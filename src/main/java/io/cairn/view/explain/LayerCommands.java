@@ -32,7 +32,9 @@ record LayerCommands(Layer layer, Cluster cluster, Engines engines) {
     uses.add(
         new Use(
             "cairn destroy " + name + " --destroy " + name,
-            "removes it, its data and all layers over it"));
+            layer.isExisting()
+                ? "removes Cairn's layers over it, and leaves " + name + " unchanged"
+                : "removes it, its data and all layers over it"));
     return uses;
   }
 

@@ -12,6 +12,7 @@ import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DevicePath;
+import io.cairn.graph.ExistingDevice;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import java.util.ArrayList;
@@ -96,6 +97,8 @@ public record PvVisibility(
       case Layer.Drbd _, Layer.Raid _ -> true;
       // LVM itself hides its internal volumes, by name, and disks with a partition table
       case Layer.Partition _, Layer.Lvm _, Layer.FileSystem _, Layer.Top _ -> false;
+      // LVM found its way around the members of an existing array before Cairn came
+      case Layer.Existing _ -> false;
     };
   }
 
@@ -103,9 +106,12 @@ public record PvVisibility(
   static boolean isOverVolume(Layer group, NodeName node, Cluster cluster) {
     return cluster.allBelow(group, node).stream()
         .anyMatch(
-            ground ->
-                ground instanceof Below.OnLayer(var name)
-                    && cluster.layer(name) instanceof Layer.Volume);
+            ground -> ground instanceof Below.OnLayer(var name) && isVolume(cluster.layer(name)));
+  }
+
+  private static boolean isVolume(Layer layer) {
+    return layer instanceof Layer.Volume
+        || layer instanceof Layer.Existing(_, _, _, ExistingDevice.Volume _);
   }
 
   /**

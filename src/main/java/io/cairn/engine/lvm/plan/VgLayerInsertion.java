@@ -131,7 +131,12 @@ public record VgLayerInsertion(
             layer ->
                 switch (layer) {
                   case Layer.Volume _, Layer.ThinPool _, Layer.FileSystem _, Layer.Top _ -> false;
-                  case Layer.Partition _, Layer.Raid _, Layer.VolumeGroup _, Layer.Drbd _ -> true;
+                  case Layer.Partition _,
+                      Layer.Raid _,
+                      Layer.Existing _,
+                      Layer.VolumeGroup _,
+                      Layer.Drbd _ ->
+                      true;
                 })
         .findFirst();
   }

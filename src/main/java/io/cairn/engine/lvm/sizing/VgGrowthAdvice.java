@@ -28,6 +28,7 @@ public record VgGrowthAdvice(VgLayers layers) {
                   case Layer.Volume _, Layer.Partition _ -> lower.fixedSize().map(_ -> lower);
                   case Layer.Drbd drbd -> below(drbd, cluster);
                   case Layer.Raid _,
+                      Layer.Existing _,
                       Layer.VolumeGroup _,
                       Layer.ThinPool _,
                       Layer.FileSystem _,

@@ -1,0 +1,56 @@
+package io.cairn.engine.disk;
+
+import io.cairn.diagnostic.Code;
+import io.cairn.diagnostic.Finding;
+import io.cairn.diagnostic.Location;
+import io.cairn.engine.Context;
+import io.cairn.engine.ExistingEngine;
+import io.cairn.engine.LayerState;
+import io.cairn.engine.fact.NodeFacts;
+import io.cairn.graph.DevicePath;
+import io.cairn.graph.ExistingDevice;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+
+/** The engine for partitions with {@code existing: true}. */
+public final class ExistingPartitions extends ExistingEngine {
+  public ExistingPartitions() {
+    super(ExistingDevice.Partition.class);
+  }
+
+  @Override
+  public String name() {
+    return "existing-partitions";
+  }
+
+  @Override
+  protected LayerState state(
+      Layer.Existing layer, NodeName node, NodeFacts facts, Context context) {
+    DevicePath path = context.device(layer, node);
+    return facts
+        .blocks()
+        .at(path)
+        .map(device -> present(layer, node, device))
+        .orElseGet(() -> failed(layer, node, "no " + path, notFound(layer, node, context)));
+  }
+
+  /** An error only if a layer needs the partition; an array may be running degraded without it. */
+  private static Finding notFound(Layer.Existing layer, NodeName node, Context context) {
+    boolean isNeeded = context.above(layer, node).stream().anyMatch(upper -> !isArray(upper));
+    return (isNeeded
+            ? Finding.error(Code.DISK_EXISTING_NOT_FOUND)
+            : Finding.warning(Code.DISK_EXISTING_NOT_FOUND))
+        .at(Location.on(node, layer.name()))
+        .saw("no such device", context.device(layer, node).text())
+        .because(
+            "Cairn does not create a partition that has 'existing: true'.",
+            "Compare 'over' and 'number' with the partitions of "
+                + node
+                + ":\n  ls -l /dev/disk/by-id/");
+  }
+
+  private static boolean isArray(Layer layer) {
+    return layer instanceof Layer.Raid
+        || layer instanceof Layer.Existing(_, _, _, ExistingDevice.Array _);
+  }
+}

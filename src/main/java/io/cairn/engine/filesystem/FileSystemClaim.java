@@ -1,0 +1,47 @@
+package io.cairn.engine.filesystem;
+
+import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.ManagedFile;
+import io.cairn.graph.Below;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+
+/**
+ * The proof that a file system directly on an existing device is Cairn's. Its label is not enough,
+ * because administrators label theirs {@code home} or {@code data} too. So Cairn's mount unit is
+ * written before the file system, and removed after it.
+ */
+record FileSystemClaim(Layer.FileSystem layer, NodeName node, Cluster cluster) {
+  private boolean isNeeded() {
+    return cluster.below(layer, node) instanceof Below.OnLayer(var lower)
+        && cluster.layer(lower).isExisting();
+  }
+
+  /** Whether anything on the device is the administrator's, whatever its label. */
+  boolean isMissing(NodeFacts facts) {
+    return isNeeded()
+        && facts
+            .file(FileSystemEngine.unitPath(layer))
+            .found()
+            .filter(text -> text.contains(ManagedFile.HEADER))
+            .isEmpty();
+  }
+
+  /** The conditions that the mount unit is written; none where the label is proof enough. */
+  Condition[] written() {
+    return conditions(" claimed on ");
+  }
+
+  /** The conditions that the mount unit may be removed; none where the label is proof enough. */
+  Condition[] released() {
+    return conditions(" wiped on ");
+  }
+
+  private Condition[] conditions(String state) {
+    return isNeeded()
+        ? new Condition[] {new Condition(layer.name() + state + node)}
+        : new Condition[0];
+  }
+}
