@@ -2,13 +2,18 @@ package io.cairn.app;
 
 import io.cairn.app.file.ClusterSource;
 import io.cairn.app.port.UserException;
+import io.cairn.app.session.AllEngines;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
+import io.cairn.engine.Engine;
+import io.cairn.engine.Engines;
 import io.cairn.plan.Planner;
 import io.cairn.proposal.Inventory;
 import io.cairn.proposal.Proposal;
 import io.cairn.proposal.ReplicationNetwork;
 import io.cairn.proposal.Server;
+import io.cairn.proposal.ServerGroup;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -73,7 +78,9 @@ public record InitCluster(Invocation invocation, List<String> hosts, Optional<St
       throw new UserException(
           "init takes one to three servers, as in: cairn init root@10.1.0.5 root@10.1.0.6");
     }
-    return new NamedServers(invocation, hosts, name)
+    List<Engine> engines = new ArrayList<>(AllEngines.build().all());
+    engines.add(new ServerGroup.Probes());
+    return new NamedServers(invocation.with(new Engines(engines)), hosts, name)
         .survey(Session::survey).stream()
             .map(server -> Server.of(server.ssh(), server.facts()))
             .toList();

@@ -19,12 +19,14 @@ public final class Proposal {
   private final List<Server> servers;
   private final Answers answers;
   private final ChosenDisks disks;
+  private final GroupVolumes volumes;
   private final LayerLines layers = new LayerLines();
 
   private Proposal(List<Server> servers, Answers answers) {
     this.servers = servers;
     this.answers = answers;
     this.disks = ChosenDisks.of(servers);
+    this.volumes = new GroupVolumes(servers);
   }
 
   /**
@@ -50,6 +52,9 @@ public final class Proposal {
 
   /** The reason why no proposal is possible; empty if one is. */
   public static Optional<String> obstacle(List<Server> servers) {
+    if (new GroupVolumes(servers).areNeeded()) {
+      return Optional.empty();
+    }
     return servers.stream()
         .filter(server -> server.disks().stream().noneMatch(ServerDisk::isFree))
         .findFirst()
@@ -57,8 +62,8 @@ public final class Proposal {
             server ->
                 """
                 %s has no free disk: its disks are in use or not blank (see above).
-                If these servers already are a cluster: cairn adopt. Otherwise see %s."""
-                    .formatted(server.name(), Manual.DISK_WITH_DATA));
+                If these servers already are a cluster: cairn adopt. To use the system's disks, see %s. Otherwise see %s."""
+                    .formatted(server.name(), Manual.SYSTEM_DISKS, Manual.DISK_WITH_DATA));
   }
 
   /** The text of the cluster file. */
@@ -68,10 +73,10 @@ public final class Proposal {
 
   private String text() {
     switch (servers.size()) {
-      case 1 -> fileSystem("data", single().toString(), answers.mount());
+      case 1 -> fileSystem(volumes.unused("data"), single().toString(), answers.mount());
       case 2 -> {
-        replicas("r0", single(), servers);
-        fileSystem("data", "r0", answers.mount());
+        replicas(volumes.unused("r0"), single(), servers);
+        fileSystem(volumes.unused("data"), volumes.unused("r0"), answers.mount());
       }
       default -> pairs();
     }
@@ -143,6 +148,9 @@ public final class Proposal {
 
   /** All the space of each server as one device. */
   private PerNodeValue single() {
+    if (volumes.areNeeded()) {
+      return volumes.add(layers);
+    }
     PerNodeValue data = array("disks", PerNodeValue.of(disks.data()), disks.width());
     return disks.isCached() ? volume("volume", servers, group(data), 1) : data;
   }

@@ -14,8 +14,14 @@ import java.util.Optional;
  *
  * @param name its host name
  * @param ssh its SSH target
+ * @param group its volume group with the most free space, if Cairn can use one
  */
-public record Server(NodeName name, SshTarget ssh, List<ServerDisk> disks, List<NicAddress> nics) {
+public record Server(
+    NodeName name,
+    SshTarget ssh,
+    List<ServerDisk> disks,
+    List<NicAddress> nics,
+    Optional<ServerGroup> group) {
   public Server {
     disks = List.copyOf(disks);
     nics = List.copyOf(nics);
@@ -24,7 +30,11 @@ public record Server(NodeName name, SshTarget ssh, List<ServerDisk> disks, List<
   /** The server as a survey found it. */
   public static Server of(SshTarget ssh, NodeFacts facts) {
     return new Server(
-        new NodeName(facts.system().hostName()), ssh, ServerDisk.of(facts), NicAddress.of(facts));
+        new NodeName(facts.system().hostName()),
+        ssh,
+        ServerDisk.of(facts),
+        NicAddress.of(facts),
+        ServerGroup.of(facts));
   }
 
   /** Its main address: the one on the route to its gateway, otherwise its first. */

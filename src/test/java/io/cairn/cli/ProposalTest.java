@@ -10,6 +10,7 @@ import io.cairn.diagnostic.ProblemCode;
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.BlockDevices.Medium;
 import io.cairn.engine.network.NicAddress;
+import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.SshTarget;
@@ -21,6 +22,7 @@ import io.cairn.proposal.Proposal.Answers;
 import io.cairn.proposal.ReplicationNetwork;
 import io.cairn.proposal.Server;
 import io.cairn.proposal.ServerDisk;
+import io.cairn.proposal.ServerGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +100,25 @@ class ProposalTest {
         disks,
         List.of(
             card("eno1", "10.1.0." + number, 1000, Optional.of("10.1.0.254")),
-            card("eno2", "10.2.0." + number, 10_000, Optional.empty())));
+            card("eno2", "10.2.0." + number, 10_000, Optional.empty())),
+        Optional.empty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"vg0, vg0", "db1-vg, data"})
+  void forServersWithOnlyTheSystemsDisks(String first, String second) throws IOException {
+    check("groups-" + first + "-and-" + second, List.of(rented(1, first), rented(2, second)));
+  }
+
+  @Test
+  void notWhereAServerHasNeitherADiskNorAGroup() {
+    assertThat(Proposal.obstacle(List.of(rented(1, "vg0"), server("db2", 2, 0, 0)))).isPresent();
+  }
+
+  private static Server rented(int number, String group) {
+    Server plain = server("db" + number, number, 0, 0);
+    ServerGroup free = new ServerGroup(new LayerName(group), Size.mebibytes(number * 100L * 1024));
+    return new Server(plain.name(), plain.ssh(), plain.disks(), plain.nics(), Optional.of(free));
   }
 
   private static NicAddress card(String name, String address, int speed, Optional<String> gateway) {

@@ -1,0 +1,24 @@
+# Proposed by `cairn init`. `cairn plan` shows the steps; nothing changes until `cairn apply`.
+cluster: db
+
+nodes:
+  db1: { ssh: root@db1, address: 10.2.0.1 }
+  db2: { ssh: root@db2, address: 10.2.0.2 }
+
+networks:
+  # dedicated link for replication traffic
+  replication: { subnet: 10.2.0.0/24, interface: eno2 }
+
+layers:
+  # no free disk: Cairn adds a volume to this volume group, and changes nothing else in it
+  vg0: { type: vg, existing: true }
+  # 80% of the free space; the rest is for the system and for snapshots
+  volume: { type: lv, over: vg0, size: 80G }
+  # a replica on each server; db1 is primary until a move or failover
+  r0: { type: drbd, over: volume, nodes: [db1, db2], prefer: db1 }
+  # can grow online, and shrink
+  data: { type: ext4, over: r0, mount: /srv/data }
+
+# For automatic failover, add any small third server to the nodes, write `fence: watchdog` for both servers, and:
+# failover: automatic
+# witness: NAME
