@@ -5,6 +5,7 @@ import io.cairn.app.file.SelectedNames;
 import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.ApplyOutcomes;
+import io.cairn.app.session.ExportPasswords;
 import io.cairn.app.session.FenceCredentials;
 import io.cairn.app.session.InteractiveApprover;
 import io.cairn.app.session.Invocation;
@@ -54,6 +55,9 @@ public record ApplyCluster(Invocation invocation) {
       FenceCredentials approval = new FenceCredentials(session, before, approver.apply(session));
       Apply.Outcome outcome = Apply.run(session.connection(), before, selection, approval);
       result = ApplyOutcomes.finish(outcome, invocation.source().text(), before, session);
+      if (result == Result.DONE) {
+        new ExportPasswords(session).askForMissing(before, selection);
+      }
     }
     // the unselected layers may still use a volume or an address
     if (result == Result.DONE && selection.isAll()) {

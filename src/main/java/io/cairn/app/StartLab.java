@@ -2,6 +2,7 @@ package io.cairn.app;
 
 import io.cairn.app.port.Result;
 import io.cairn.app.session.ApplyOutcomes;
+import io.cairn.app.session.ExportPasswords;
 import io.cairn.app.session.FenceCredentials;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
@@ -11,6 +12,7 @@ import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.host.SshOptions;
 import io.cairn.operate.Apply;
+import io.cairn.plan.Selection;
 import io.cairn.provider.lab.Lab;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +37,7 @@ public record StartLab(Invocation invocation) {
           Apply.run(session.connection(), before, new FenceCredentials(session, before, _ -> true));
       Result result = ApplyOutcomes.finish(outcome, invocation.source().text(), before, session);
       if (result == Result.DONE) {
+        new ExportPasswords(session).askForMissing(before, Selection.ALL);
         session.showStatus();
       } else if (outcome instanceof Apply.Outcome.Refused
           && session.cluster().bottomUp().stream().anyMatch(Layer::isExisting)) {

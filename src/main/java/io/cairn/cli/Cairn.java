@@ -13,6 +13,7 @@ import io.cairn.cli.command.DestroyCommand;
 import io.cairn.cli.command.DiagramCommand;
 import io.cairn.cli.command.DrillCommand;
 import io.cairn.cli.command.ExplainCommand;
+import io.cairn.cli.command.ExportPasswordCommand;
 import io.cairn.cli.command.FailoverCommand;
 import io.cairn.cli.command.GrowCommand;
 import io.cairn.cli.command.HelpCommand;
@@ -90,6 +91,7 @@ public final class Cairn implements Callable<Integer>, RootCommand {
           UpgradeCommand.class,
           DrillCommand.class,
           BmcPasswordCommand.class,
+          ExportPasswordCommand.class,
           LoadCommand.class,
           GrowCommand.class,
           ShrinkCommand.class,

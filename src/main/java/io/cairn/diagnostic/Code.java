@@ -108,6 +108,10 @@ public enum Code implements MessageCode {
   DRBD_VERSION_9_METADATA("DRBD-47", "Disk belongs to a resource of DRBD 9"),
   DRBD_OTHER_VERSION_AT_BOOT("DRBD-48", "Another DRBD version would load after a reboot"),
 
+  EXPORT_FOREIGN("EXPORT-01", "The node's server has exports of its own"),
+  EXPORT_NO_SECRET("EXPORT-02", "Password is not set"),
+  EXPORT_SECRET_DIFFERS("EXPORT-03", "Password differs between the nodes"),
+
   FS_DISK_NOT_FOUND("FS-01", "Disk not found"),
   FS_NOT_BLANK("FS-02", "Device is not blank"),
   FS_DEVICE_IN_USE("FS-03", "Device in use"),

@@ -72,6 +72,11 @@ public enum ProblemCode implements MessageCode {
   LINK_NAME("FILE-132", MEANING, "Interface name does not suit a bond or VLAN"),
   VLAN_MTU("FILE-133", MEANING, "MTU conflicts with that of a VLAN on the same NIC"),
 
+  EXPORT_GROUND("FILE-150", MEANING, "An export needs replicated storage and one floating IP"),
+  EXPORT_SERVER("FILE-151", MEANING, "Exports cannot share the node's server"),
+  EXPORT_TWICE("FILE-152", MEANING, "Two exports with the same identity"),
+  EXPORT_CLIENT("FILE-153", MEANING, "Client is neither a host nor a network"),
+
   MOUNT_TWICE("FILE-50", MEANING, "Duplicate mount point"),
   MOUNT_NESTED("FILE-51", MEANING, "Nested mount points"),
   SYSTEM_PATH("FILE-52", MEANING, "Mount point is a system directory"),

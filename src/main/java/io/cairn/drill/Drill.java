@@ -308,9 +308,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
             .filter(each -> !each.equals(node) && !others().contains(each))
             .findFirst()
             .orElse(failure == Failure.STANDBY ? node : others().getFirst());
-    return monitored().stream()
-        .flatMap(each -> ServiceClient.of(each, from, cluster).stream())
-        .toList();
+    return over().flatMap(layer -> ServiceClient.of(layer, from, cluster).stream()).toList();
   }
 
   boolean hasWatchdog() {

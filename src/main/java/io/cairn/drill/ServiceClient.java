@@ -16,16 +16,19 @@ import java.util.Optional;
  * @param test shell that succeeds when the service answers
  */
 public record ServiceClient(LayerName service, IpAddress address, NodeName from, String test) {
-  /** The clients of all services over that layer. */
+  /** The clients of all services and exports over that layer. */
   public static List<ServiceClient> over(Layer layer, NodeName from, Cluster cluster) {
     return cluster.upFrom(layer).stream()
-        .filter(Layer.Service.class::isInstance)
-        .flatMap(service -> of((Layer.Service) service, from, cluster).stream())
+        .flatMap(upper -> of(upper, from, cluster).stream())
         .toList();
   }
 
   /** Empty for a service without a floating IP, or whose {@code ready} is a command. */
-  static Optional<ServiceClient> of(Layer.Service service, NodeName from, Cluster cluster) {
+  static Optional<ServiceClient> of(Layer layer, NodeName from, Cluster cluster) {
+    if (!(layer instanceof Layer.Service || layer instanceof Layer.Export)) {
+      return Optional.empty();
+    }
+    Layer.Top service = (Layer.Top) layer;
     return cluster
         .floatingIp(service)
         .flatMap(

@@ -250,7 +250,7 @@ public final class Cluster {
   }
 
   /** The floating IP by which clients reach the service. */
-  public Optional<IpAddress> floatingIp(Layer.Service service) {
+  public Optional<IpAddress> floatingIp(Layer.Top service) {
     return downFrom(service).stream()
         .flatMap(
             layer ->
@@ -258,6 +258,15 @@ public final class Cluster {
                     ? Stream.of(ip.address().address())
                     : Stream.empty())
         .findFirst();
+  }
+
+  /** The floating IP that the export is declared over. */
+  public Layer.Address addressOf(Layer.Export export) {
+    return lowerLayers(export).stream()
+        .filter(Layer.Address.class::isInstance)
+        .map(Layer.Address.class::cast)
+        .findFirst()
+        .orElseThrow();
   }
 
   /** The layers directly below this one. */

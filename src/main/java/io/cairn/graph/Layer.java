@@ -309,7 +309,7 @@ public sealed interface Layer {
    * A workload at the top of a stack: a guest, a service or a floating IP. It provides no block
    * device.
    */
-  sealed interface Top extends Layer permits Guest, Address, Service, Gluster {
+  sealed interface Top extends Layer permits Guest, Address, Service, Export, Gluster {
     /** Its identifying detail, as in {@code 10.1.0.20/24}; empty if the name is enough. */
     Optional<String> sign();
 
@@ -547,6 +547,24 @@ public sealed interface Layer {
     @Override
     public String type() {
       return "service";
+    }
+  }
+
+  /** An NFS export, SMB share or iSCSI target, over its storage and one floating IP. */
+  record Export(LayerName name, Below over, Share share) implements Top {
+    @Override
+    public Optional<Readiness> ready() {
+      return Optional.of(new Readiness("tcp://:" + share.port(), Readiness.DEFAULT_TIMEOUT));
+    }
+
+    @Override
+    public Optional<String> sign() {
+      return Optional.of("port " + share.port());
+    }
+
+    @Override
+    public String type() {
+      return share.word();
     }
   }
 

@@ -145,6 +145,10 @@ public final class InPlaceRestore {
       if (layer instanceof Layer.Machine) {
         uses.add(new Use(layer, node));
       }
+      context.cluster().above(layer).stream()
+          .filter(Layer.Export.class::isInstance)
+          .flatMap(target -> context.cluster().upFrom(target).stream())
+          .forEach(upper -> uses.add(new Use(upper, node)));
       return true;
     }
     return false;

@@ -6,6 +6,7 @@ import io.cairn.engine.backup.BackupEngine;
 import io.cairn.engine.disk.DiskEngine;
 import io.cairn.engine.disk.ExistingPartitions;
 import io.cairn.engine.drbd.DrbdEngine;
+import io.cairn.engine.export.ExportEngine;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.firewall.FirewallEngine;
 import io.cairn.engine.gluster.GlusterEngine;
@@ -45,6 +46,7 @@ public final class AllEngines {
                 new AddressEngine(),
                 new GlusterEngine(),
                 new ServiceEngine(),
+                new ExportEngine(),
                 new PacemakerEngine(),
                 new BackupEngine(),
                 new HandOverEngine())));

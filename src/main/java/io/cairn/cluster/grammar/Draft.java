@@ -153,4 +153,9 @@ public record Draft(
                     .forEach(name -> named.put(name, all.fields(name).orElseThrow())));
     return named;
   }
+
+  /** Whether the layer names nodes as its {@code clients}; those of an NFS export are addresses. */
+  public static boolean hasClientNodes(Value.Fields layer) {
+    return !layer.omits("clients") && type(layer).equals(GlusterGrammar.GLUSTER);
+  }
 }

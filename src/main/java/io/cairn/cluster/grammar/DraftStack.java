@@ -132,10 +132,9 @@ public record DraftStack(
   private static Optional<List<String>> nodesOf(
       Draft draft, String name, Map<String, Integer> inFile, Map<String, List<String>> known) {
     Value.Fields layer = draft.layer(name);
-    for (String key : List.of("nodes", "clients")) {
-      if (!layer.omits(key)) {
-        return layer.words(key).map(words -> words.all().stream().map(Value.Word::text).toList());
-      }
+    String key = layer.omits("nodes") && Draft.hasClientNodes(layer) ? "clients" : "nodes";
+    if (!layer.omits(key)) {
+      return layer.words(key).map(words -> words.all().stream().map(Value.Word::text).toList());
     }
     if (Draft.isExisting(layer) && layer.omits("over")) {
       return common(draft, List.of(), inFile, known);

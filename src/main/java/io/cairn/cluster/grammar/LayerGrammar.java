@@ -109,7 +109,8 @@ public final class LayerGrammar {
               List.of(DrbdGrammar.DRBD, BTRFS, EXT4, XFS, GFS2, ContainerGrammar.LXC),
               VmGrammar.TYPES,
               List.of(GlusterGrammar.GLUSTER),
-              ServiceGrammar.TYPES)
+              ServiceGrammar.TYPES,
+              ExportGrammar.TYPES)
           .flatMap(List::stream)
           .toList();
 

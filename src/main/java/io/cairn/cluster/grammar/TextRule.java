@@ -224,6 +224,33 @@ public enum TextRule {
       "letters, digits, '.', '_' and '-'",
       "[A-Za-z0-9_][A-Za-z0-9._-]{0,63}",
       _ -> true),
+  EXPORT_PATH(
+      "a relative path",
+      "a directory below the mount point, as in projects, of letters, digits and . _ + @ -; or . for the whole file system",
+      "\\.|(?!\\.cairn)" + Patterns.PATH + "/?",
+      _ -> true),
+  NUMERIC_OWNER(
+      "a numeric owner",
+      "UID or UID:GID, as in 1000:1000; names may have another ID on each machine",
+      "(?:0|[1-9][0-9]{0,8})(?::(?:0|[1-9][0-9]{0,8}))?",
+      _ -> true),
+  NFS_OPTION(
+      "an export option",
+      "ro, no_root_squash, all_squash, anonuid=UID, anongid=GID or insecure; not async, with which a failover loses"
+          + " acknowledged writes",
+      "r[ow]|sync|no_subtree_check|(?:no_)?(?:root|all)_squash|(?:in)?secure|anon[ug]id=[0-9]{1,9}",
+      _ -> true),
+  SMB_USER(
+      "a user name",
+      "at most 20 lower-case letters, digits, '.', '_' and '-', beginning with a letter",
+      "[a-z][a-z0-9._-]{0,19}",
+      _ -> true),
+  // RFC 7143, 4.2.7.3
+  IQN(
+      "an iSCSI name",
+      "as in iqn.2026-01.com.example:host1, or eui. and 16 hexadecimal digits",
+      "iqn\\.[0-9]{4}-[0-9]{2}\\.[A-Za-z0-9][A-Za-z0-9._:-]*|eui\\.[0-9A-Fa-f]{16}",
+      _ -> true),
   LAB_DISK(
       "a disk name",
       "the last part of its path, without virtio-, as in store1",

@@ -49,7 +49,7 @@ record BackupChecks(Draft draft, DraftStack stack, Problems problems) {
   private void check(Value.Fields backup) {
     backup.fields("keep").ifPresent(this::onceEach);
     stack.bottomUp().stream()
-        .filter(name -> Draft.type(draft.layer(name)).offers() == ProvidedKind.SERVICE)
+        .filter(name -> Draft.type(draft.layer(name)).word().equals("service"))
         .flatMap(name -> Draft.over(draft.layer(name)).stream())
         .forEach(this::noRawVolume);
     backup

@@ -47,7 +47,9 @@ final class NameChecks {
         .orElse(List.of())
         .forEach(this::known);
     layer.words("nodes").ifPresent(words -> words.all().forEach(this::node));
-    layer.words("clients").ifPresent(words -> words.all().forEach(this::node));
+    if (Draft.hasClientNodes(layer)) {
+      layer.words("clients").ifPresent(words -> words.all().forEach(this::node));
+    }
     layer.word("prefer").ifPresent(this::node);
     layer.word("source").ifPresent(this::node);
     layer.word("network").ifPresent(word -> resolve(word, "networks", draft.networkNames()));

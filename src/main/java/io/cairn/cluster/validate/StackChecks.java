@@ -187,7 +187,8 @@ final class StackChecks {
       eachNodeHasItsOwn(layer, byNode);
     }
     // GlusterFS clients reach the volume over the network
-    List<String> nodes = layer.omits("clients") ? stack.nodesOf(name).orElse(List.of()) : List.of();
+    List<String> nodes =
+        Draft.hasClientNodes(layer) ? List.of() : stack.nodesOf(name).orElse(List.of());
     for (String node : nodes) {
       Draft.over(layer, node).stream()
           .filter(over -> !Draft.isDisk(over) && draft.nodeNames().contains(node))

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * A layer with a backup of its own: a file system with all its contents, the disk of a VM, or a
- * volume without a layer above it.
+ * volume that is unused or exported by iSCSI.
  */
 record BackupItem(Layer layer) {
   /** The items among the layers, except those that the file excludes. */
@@ -35,7 +35,8 @@ record BackupItem(Layer layer) {
       case Layer.GlusterMount _ -> true;
       case Layer.Machine machine -> !(below(machine, cluster) instanceof Layer.FileSystem);
       case Layer.Volume _, Layer.Drbd _ ->
-          cluster.above(layer).stream().allMatch(Layer.Address.class::isInstance);
+          cluster.above(layer).stream()
+              .allMatch(upper -> upper instanceof Layer.Address || upper instanceof Layer.Export);
       case Layer _ -> false;
     };
   }

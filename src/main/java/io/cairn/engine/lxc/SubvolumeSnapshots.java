@@ -77,6 +77,7 @@ public final class SubvolumeSnapshots {
             .filter(
                 above ->
                     above instanceof Layer.Service
+                        || above instanceof Layer.Export
                         || above instanceof Layer.Machine
                         || above instanceof Layer.GlusterVolume)
             .findFirst();

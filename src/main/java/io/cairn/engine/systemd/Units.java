@@ -5,6 +5,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.Share;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,9 +46,21 @@ public final class Units {
       case Layer.Drbd drbd -> Optional.of("cairn-primary-" + drbd.name() + ".service");
       case Layer.FileSystem fileSystem -> Optional.of(mount(fileSystem.mount()));
       case Layer.Service service -> Optional.of(service.unit());
+      case Layer.Export export -> Optional.of(server(export, cluster));
       case Layer.GlusterVolume _ -> Optional.empty();
       case Layer.Machine machine -> Optional.of(own("machine", machine.name()));
       case Layer.Top top -> Optional.of(own(top.type(), top.name()));
+    };
+  }
+
+  /**
+   * Several exports share a unit: a node has one NFS server and one smbd, an address one portal.
+   */
+  private static String server(Layer.Export export, Cluster cluster) {
+    return switch (export.share()) {
+      case Share.Nfs _ -> "nfs-server.service";
+      case Share.Smb _ -> "smbd.service";
+      case Share.Iscsi _ -> own("iscsi", cluster.addressOf(export).name());
     };
   }
 

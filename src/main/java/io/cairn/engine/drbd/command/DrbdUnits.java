@@ -235,6 +235,7 @@ public final class DrbdUnits {
     String wanted =
         cluster.movingWith(resource).stream()
             .flatMap(layer -> Units.active(layer, cluster).stream())
+            .distinct()
             .map("Wants=%s\n"::formatted)
             .collect(Collectors.joining());
     // the stacked resource comes up here, and is promoted where it was primary before

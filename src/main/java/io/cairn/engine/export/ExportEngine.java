@@ -1,0 +1,151 @@
+package io.cairn.engine.export;
+
+import io.cairn.diagnostic.Finding;
+import io.cairn.engine.Activatable;
+import io.cairn.engine.Context;
+import io.cairn.engine.LayerGuide;
+import io.cairn.engine.LayerState;
+import io.cairn.engine.Requirements;
+import io.cairn.engine.Workload;
+import io.cairn.engine.fact.Probe;
+import io.cairn.engine.readiness.HealthCheck;
+import io.cairn.engine.readiness.Monitored;
+import io.cairn.engine.step.Step;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.FirewallPorts;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import io.cairn.graph.Readiness;
+import io.cairn.graph.Share;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The engine for NFS exports, SMB shares and iSCSI targets. */
+public final class ExportEngine implements Activatable, Workload, Monitored {
+
+  @Override
+  public String name() {
+    return "export";
+  }
+
+  @Override
+  public boolean owns(Layer layer) {
+    return layer instanceof Layer.Export;
+  }
+
+  @Override
+  public Requirements requirements(Layer layer, Cluster cluster) {
+    return ExportServer.of(layer, cluster).protocol().requirements();
+  }
+
+  @Override
+  public LayerGuide guide(Layer layer, Cluster cluster) {
+    return new ExportGuide((Layer.Export) layer, ExportServer.of(layer, cluster));
+  }
+
+  @Override
+  public Optional<Layer> snapshotSource(Layer layer, Cluster cluster) {
+    return Optional.of(ExportServer.of(layer, cluster).storage((Layer.Export) layer));
+  }
+
+  @Override
+  public Optional<String> restoreCheck(Layer layer, String copy, Context context) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<HealthCheck> healthCheck(Layer layer, NodeName node, Cluster cluster) {
+    ExportServer server = ExportServer.of(layer, cluster);
+    return Optional.of(server)
+        .filter(_ -> server.first().equals(layer))
+        .map(
+            _ ->
+                new HealthCheck(
+                    server.unit(), server.protocol().check(), Readiness.DEFAULT_TIMEOUT));
+  }
+
+  @Override
+  public List<Probe> probes(Cluster cluster, NodeName node) {
+    return ExportServer.on(node, cluster).stream()
+        .flatMap(server -> ExportFacts.probes(server).stream())
+        .toList();
+  }
+
+  @Override
+  public List<Step> plan(Context context) {
+    List<Step> steps = new ArrayList<>();
+    for (ExportServer server : ExportServer.all(context.cluster())) {
+      for (NodeName node : server.nodes()) {
+        context
+            .facts(node)
+            .ifPresent(
+                facts -> steps.addAll(new ExportPlanner(server, node, context).steps(facts)));
+      }
+    }
+    return steps;
+  }
+
+  @Override
+  public List<Step> start(Layer layer, NodeName node, Context context) {
+    return List.of(planner(layer, node, context).start((Layer.Export) layer));
+  }
+
+  @Override
+  public List<Step> stop(Layer layer, NodeName node, Context context) {
+    return List.of(planner(layer, node, context).stop((Layer.Export) layer, "it is running"));
+  }
+
+  @Override
+  public List<Step> destroy(Layer layer, Context context) {
+    return context.cluster().nodesOf(layer).stream()
+        .filter(_ -> context.mayDestroy(layer))
+        .flatMap(
+            node ->
+                context.facts(node).stream()
+                    .map(
+                        facts -> planner(layer, node, context).forget((Layer.Export) layer, facts)))
+        .toList();
+  }
+
+  private static ExportPlanner planner(Layer layer, NodeName node, Context context) {
+    return new ExportPlanner(ExportServer.of(layer, context.cluster()), node, context);
+  }
+
+  @Override
+  public List<FirewallPorts> ports(NodeName node, Context context) {
+    return ExportServer.on(node, context.cluster()).stream()
+        .flatMap(server -> server.exports().stream())
+        .flatMap(export -> ports(export, context.cluster()))
+        .toList();
+  }
+
+  /** The other nodes act as clients during a drill. */
+  private static Stream<FirewallPorts> ports(Layer.Export export, Cluster cluster) {
+    String name = export.name().text();
+    int port = export.share().port();
+    FirewallPorts.Transport tcp = FirewallPorts.Transport.TCP;
+    return export.share() instanceof Share.Nfs nfs
+        ? Stream.concat(
+            nfs.clients().stream()
+                .map(client -> new FirewallPorts(name, tcp, port, port, List.of(client))),
+            Stream.of(
+                FirewallPorts.toNodes(name, tcp, port, port, cluster.nodesOf(export), cluster)))
+        : Stream.of(FirewallPorts.toClients(name, port, cluster));
+  }
+
+  @Override
+  public List<LayerState> states(Context context) {
+    return ExportServer.all(context.cluster()).stream()
+        .flatMap(server -> new ExportStates(server, context).all().stream())
+        .toList();
+  }
+
+  @Override
+  public List<Finding> check(Context context) {
+    return ExportServer.all(context.cluster()).stream()
+        .flatMap(server -> new ExportStates(server, context).findings().stream())
+        .toList();
+  }
+}

@@ -1,0 +1,200 @@
+package io.cairn.engine.export;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.step.Command;
+import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.PlanSymbol;
+import io.cairn.engine.step.Step;
+import io.cairn.engine.systemd.UnitCommands;
+import io.cairn.graph.Layer;
+import io.cairn.graph.LayerName;
+import io.cairn.graph.NodeName;
+import io.cairn.shell.Shell;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The planner for one server on one node. */
+record ExportPlanner(ExportServer server, NodeName node, Context context) {
+
+  List<Step> steps(NodeFacts facts) {
+    ExportFacts seen = ExportFacts.of(server, facts);
+    List<Step> steps = new ArrayList<>();
+    configure(facts, seen).ifPresent(steps::add);
+    server.logins().forEach(login -> copySecret(login).ifPresent(steps::add));
+    if (!context.activeOn(server.first()).contains(node)) {
+      if (seen.isServing()) {
+        steps.add(stop(server.first(), "its data is active on another node"));
+      }
+    } else if (!seen.isServing()) {
+      server.exports().forEach(export -> steps.add(start(export)));
+    } else if (seen.isStale() || !steps.isEmpty()) {
+      steps.add(reload());
+    }
+    return steps;
+  }
+
+  private Condition configured() {
+    return new Condition(server.name() + " configured on " + node);
+  }
+
+  private Condition secretsCopied() {
+    return new Condition(server.name() + " has its secrets on " + node);
+  }
+
+  /** Debian starts a server when its package is installed. */
+  private Command stopUnlessOurs() {
+    return Command.script(
+        "[ -e %s ] || ! systemctl is-active --quiet -- %2$s || systemctl stop -- %2$s"
+            .formatted(server.applied(), server.unit()));
+  }
+
+  private Optional<Step> configure(NodeFacts facts, ExportFacts seen) {
+    List<ManagedFile> changed =
+        new ExportFiles(server).on(node, context).stream().filter(f -> !f.isIn(facts)).toList();
+    if (changed.isEmpty() && !seen.isEnabled() && (seen.isOurs() || !seen.isActive())) {
+      return Optional.empty();
+    }
+    boolean isNew = facts.file(server.script()).isMissing();
+    Step.Builder step =
+        Step.layer(server.first().name(), "configure", node)
+            .says(
+                "Configure " + server.words(),
+                changed.isEmpty()
+                    ? "it starts independently of its data"
+                    : "its files are not as declared")
+            .mark(isNew ? PlanSymbol.CREATE : PlanSymbol.CHANGE)
+            .needs(Condition.node("packages", node))
+            .provides(configured());
+    if (isNew) {
+      step.guard(
+          Guard.that(
+              "the node has no exports of its own",
+              "! { %s\n} | grep .".formatted(server.protocol().foreignExports())));
+    }
+    step.runs(stopUnlessOurs());
+    writes(step, changed);
+    for (Layer.Export export : server.exports()) {
+      step.needs(context.belowReady(export, node)).provides(Condition.ready(export.name(), node));
+    }
+    return Optional.of(step.build());
+  }
+
+  private void writes(Step.Builder step, List<ManagedFile> files) {
+    step.runs(files.stream().map(Command::put).toList())
+        .runs(
+            Command.script(server.run("configure")),
+            Command.exec("systemctl", "disable", "--quiet", "--no-reload", "--", server.unit()),
+            UnitCommands.RELOAD);
+  }
+
+  private Optional<Step> copySecret(ExportLogin login) {
+    return login
+        .sourceFor(node, context)
+        .map(
+            source ->
+                Step.layer(login.export().name(), "secret-" + login.user(), node)
+                    .says(
+                        "Copy the " + login.words() + " from " + source,
+                        "this node lacks the newest one")
+                    .carries(
+                        source,
+                        Command.exec("cat", "--", server.secrets() + "/" + login.key()),
+                        Command.exec("sh", server.script(), "store", login.key()))
+                    .needs(configured())
+                    .provides(secretsCopied())
+                    .build());
+  }
+
+  Step start(Layer.Export export) {
+    return serving(export.name(), "start", "start")
+        .says("Export " + server.protocol().location(export), server.words() + " does not run")
+        .provides(Condition.active(export.name(), node))
+        .build();
+  }
+
+  private Step reload() {
+    Step.Builder step =
+        serving(server.first().name(), "reload", "reload")
+            .says("Reload " + server.words(), "it runs with a former configuration")
+            .mark(PlanSymbol.CHANGE);
+    server.exports().forEach(export -> step.provides(Condition.active(export.name(), node)));
+    return step.build();
+  }
+
+  private Step.Builder serving(LayerName layer, String verb, String action) {
+    return Step.layer(layer, verb, node)
+        .runs(stopUnlessOurs(), systemctl(action))
+        .check(Guard.that(server.words() + " answers", server.protocol().check()))
+        .needs(Condition.node("network", node), configured(), secretsCopied())
+        .needs(server.below().stream().map(lower -> Condition.active(lower.name(), node)).toList());
+  }
+
+  private Command systemctl(String action) {
+    return Command.script(
+        """
+        systemctl reset-failed -- %1$s 2> /dev/null || true
+        systemctl %2$s -- %1$s || { journalctl --unit=%1$s --no-pager --lines=15 --output=cat >&2; exit 1; }"""
+            .formatted(server.unit(), action));
+  }
+
+  Step stop(Layer.Export export, String why) {
+    return Step.layer(export.name(), "stop", node)
+        .says("Stop " + server.words(), why)
+        .mark(PlanSymbol.CHANGE)
+        .effect(Effect.DISRUPTIVE)
+        .runs(Command.exec("systemctl", "stop", "--", server.unit()))
+        .check(
+            Guard.that(
+                server.unit() + " does not run",
+                "! systemctl is-active --quiet -- " + server.unit()))
+        .needs(server.below().stream().map(lower -> Condition.held(lower.name(), node)).toList())
+        .provides(Condition.stopped(export.name(), node))
+        .build();
+  }
+
+  /** Leaves the packages, the accounts and the exported data. The other exports are restarted. */
+  Step forget(Layer.Export export, NodeFacts facts) {
+    ExportFiles files = new ExportFiles(server);
+    Step.Builder step =
+        Step.layer(export.name(), "forget", node)
+            .says("Stop exporting " + server.protocol().location(export), "it is to be destroyed")
+            .mark(PlanSymbol.DESTROY)
+            .effect(Effect.DISRUPTIVE)
+            .provides(Condition.stopped(export.name(), node), Condition.gone(export.name(), node))
+            .runs(
+                Command.script(
+                    """
+                    if [ -e %s ]; then
+                      systemctl stop -- %s
+                      %s
+                    fi
+                    rm --force -- %s"""
+                        .formatted(
+                            server.script(),
+                            server.unit(),
+                            server.run("open"),
+                            files.gate("cairn-address-*.service"))));
+    List<Layer.Export> kept =
+        server.exports().stream()
+            .filter(other -> !context.mayDestroy(other) && files.has(other, facts))
+            .toList();
+    if (kept.isEmpty()) {
+      return step.runs(
+              Command.script(
+                  "rm --force -- %s\nrm --force --recursive -- %s"
+                      .formatted(Shell.join(files.paths()), server.secrets())),
+              UnitCommands.RELOAD)
+          .build();
+    }
+    writes(step, new ExportFiles(new ExportServer(kept, server.cluster())).on(node, context));
+    if (ExportFacts.of(server, facts).isServing()) {
+      step.runs(systemctl("start"));
+    }
+    return step.build();
+  }
+}

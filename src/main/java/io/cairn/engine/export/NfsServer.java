@@ -1,0 +1,129 @@
+package io.cairn.engine.export;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.Requirements;
+import io.cairn.engine.step.ManagedFile;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import io.cairn.graph.Share;
+import io.cairn.graph.net.IpAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The kernel's NFS server, run by the distribution's units. */
+record NfsServer(ExportServer server) implements Protocol {
+  private static final String EXPORTS = "/etc/exports.d/cairn.exports";
+
+  // Linux clients renew at two thirds of the lease, give up a silent connection after one lease,
+  // and pause at most half a lease between attempts (fs/nfs/nfs4renewd.c, nfs4_set_lease_period).
+  // So a client finds the new server within the grace period. That period ends early once all
+  // recorded clients have reclaimed their state (fs/nfsd/nfs4state.c, inc_reclaim_complete).
+  // NFSv3 is off: its locks would need statd's state and notifications to move as well.
+  // With manage-gids, Debian's default, users whom the nodes do not know lose their groups.
+  private static final ManagedFile SETTINGS =
+      ManagedFile.whole(
+          "/etc/nfs.conf.d/cairn.conf",
+          """
+          [nfsd]
+          vers3=n
+          lease-time=20
+          grace-time=45
+
+          [mountd]
+          manage-gids=n
+          """);
+
+  @Override
+  public Requirements requirements() {
+    return new Requirements(List.of("nfs-kernel-server", "nftables"), List.of("nfsd"));
+  }
+
+  @Override
+  public List<ManagedFile> configuration() {
+    return List.of(
+        SETTINGS,
+        ManagedFile.whole(
+            EXPORTS, server.exports().stream().map(this::line).collect(Collectors.joining())));
+  }
+
+  /** With a fixed fsid, file handles do not depend on a device number (exports(5)). */
+  private String line(Layer.Export export) {
+    List<String> options =
+        new ArrayList<>(List.of("rw", "sync", "no_subtree_check", "fsid=" + server.uuid(export)));
+    options.addAll(share(export).options());
+    return share(export).clients().stream()
+        .map(client -> " " + client + "(" + String.join(",", options) + ")")
+        .collect(Collectors.joining("", path(export), "\n"));
+  }
+
+  // The package's unit exports before it starts the threads, and stops them before it unexports.
+  @Override
+  public List<ManagedFile> units() {
+    ExportFiles files = new ExportFiles(server);
+    return List.of(
+        ExportFiles.dropIn(
+            server.unit(),
+            """
+            [Unit]
+            %sRequires=nfsdcld.service
+
+            [Service]
+            ExecStartPre=
+            ExecStartPre=%s
+            ExecStartPre=/usr/sbin/exportfs -r
+            ExecStart=
+            ExecStart=%s
+            %sExecStop=/usr/sbin/rpc.nfsd 0
+            """
+                .formatted(
+                    files.dependencies(),
+                    server.run("start"),
+                    server.run("serve cairn-" + server.cluster().name()),
+                    files.hooks())),
+        ExportFiles.dropIn(
+            "nfsdcld.service",
+            """
+            [Unit]
+            %sPartOf=%s
+
+            [Service]
+            ExecStart=
+            ExecStart=%s
+            """
+                .formatted(files.dependencies(), server.unit(), server.run("track_clients"))));
+  }
+
+  @Override
+  public List<String> arguments(Layer.Export export, NodeName node, Context context) {
+    return ExportFiles.directory(server.mount(export), share(export).directory());
+  }
+
+  @Override
+  public String location(Layer.Export export) {
+    IpAddress address = server.cluster().addressOf(export).address().address();
+    return (address.isIpv4() ? address : "[" + address + "]") + ":" + path(export);
+  }
+
+  @Override
+  public String foreignExports() {
+    return """
+        for file in /etc/exports /etc/exports.d/*.exports; do
+          [ "$file" = %s ] || [ ! -e "$file" ] || awk '/^[ \\t]*["\\/]/ { print $1 }' "$file"
+        done"""
+        .formatted(EXPORTS);
+  }
+
+  @Override
+  public String check() {
+    return server.run("check");
+  }
+
+  private String path(Layer.Export export) {
+    return share(export).directory().in(server.mount(export));
+  }
+
+  private static Share.Nfs share(Layer.Export export) {
+    return (Share.Nfs) export.share();
+  }
+}

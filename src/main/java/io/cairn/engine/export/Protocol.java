@@ -1,0 +1,34 @@
+package io.cairn.engine.export;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.Requirements;
+import io.cairn.engine.step.ManagedFile;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import java.util.List;
+
+/** The part of an {@link ExportServer} that differs between NFS, SMB and iSCSI. */
+sealed interface Protocol permits NfsServer, SambaServer, IscsiServer {
+
+  Requirements requirements();
+
+  /** The server's own configuration files, the same on all nodes. */
+  List<ManagedFile> configuration();
+
+  /** The unit file or the drop-ins, the same on all nodes. */
+  List<ManagedFile> units();
+
+  /** The arguments with which the protocol's script receives an export. */
+  List<String> arguments(Layer.Export export, NodeName node, Context context);
+
+  /** The address of an export, as a client types it. */
+  String location(Layer.Export export);
+
+  /** Shell that prints each export of the node's administrator that Cairn's server would end. */
+  default String foreignExports() {
+    return ":";
+  }
+
+  /** Shell that succeeds if the running server works; see {@link HealthCheck#script}. */
+  String check();
+}

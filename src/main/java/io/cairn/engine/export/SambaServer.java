@@ -1,0 +1,125 @@
+package io.cairn.engine.export;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.Requirements;
+import io.cairn.engine.readiness.ReadinessProbe;
+import io.cairn.engine.step.ManagedFile;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import io.cairn.graph.Share;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Samba's smbd, run by the distribution's unit with a configuration file of its own. */
+record SambaServer(ExportServer server) implements Protocol {
+  private static final String CONFIGURATION = "/etc/samba/cairn.conf";
+
+  /** The length of a NetBIOS name. */
+  private static final int LONGEST_NAME = 15;
+
+  @Override
+  public Requirements requirements() {
+    return new Requirements(List.of("samba", "nftables"), List.of());
+  }
+
+  // smb.conf(5). The server's GUID is derived from its NetBIOS name, and with multichannel a client
+  // would also connect to the node's own addresses.
+  @Override
+  public List<ManagedFile> configuration() {
+    String name = server.cluster().name().text().replace('.', '-');
+    String global =
+        """
+        [global]
+        server role = standalone server
+        netbios name = %s
+        disable netbios = yes
+        smb ports = 445
+        server multi channel support = no
+        passdb backend = smbpasswd:/run/cairn/smbpasswd
+        map to guest = never
+        restrict anonymous = 2
+        access based share enum = yes
+        usershare max shares = 0
+        load printers = no
+        disable spoolss = yes
+        printcap name = /dev/null
+        """
+            .formatted(name.substring(0, Math.min(name.length(), LONGEST_NAME)));
+    return List.of(
+        ManagedFile.whole(
+                CONFIGURATION,
+                server.exports().stream()
+                    .map(this::section)
+                    .collect(Collectors.joining("", global, "")))
+            .checkedBy("testparm", "--suppress-prompt", ManagedFile.CANDIDATE));
+  }
+
+  private String section(Layer.Export export) {
+    Share.Directory directory = share(export).directory();
+    Share.Owner owner = directory.owner().orElse(Share.Owner.NOBODY);
+    return """
+
+        [%s]
+        path = %s
+        valid users = %s
+        read only = no
+        force user = %s
+        """
+        .formatted(
+            export.name(),
+            directory.in(server.mount(export)),
+            String.join(" ", share(export).users()),
+            owner.equals(Share.Owner.NOBODY) ? "nobody" : "smb-" + owner.uid() + "-" + owner.gid());
+  }
+
+  @Override
+  public List<ManagedFile> units() {
+    ExportFiles files = new ExportFiles(server);
+    return List.of(
+        ExportFiles.dropIn(
+            server.unit(),
+            """
+            [Unit]
+            %s
+            [Service]
+            ExecStartPre=%s
+            ExecStart=
+            ExecStart=/usr/sbin/smbd --foreground --no-process-group --configfile=%s
+            %s"""
+                .formatted(
+                    files.dependencies(), server.run("start"), CONFIGURATION, files.hooks())));
+  }
+
+  @Override
+  public List<String> arguments(Layer.Export export, NodeName node, Context context) {
+    return ExportFiles.directory(server.mount(export), share(export).directory());
+  }
+
+  @Override
+  public String location(Layer.Export export) {
+    return "//" + server.cluster().addressOf(export).address().address() + "/" + export.name();
+  }
+
+  /** The three sections are those of Debian's own smb.conf, which serves nobody without a user. */
+  @Override
+  public String foreignExports() {
+    return """
+        if command -v testparm > /dev/null; then
+          testparm --suppress-prompt 2> /dev/null | grep '^\\[' | grep -v -x -F -e '[global]' -e '[homes]' -e '[printers]' -e '[print$]'
+          testparm --suppress-prompt 2> /dev/null | sed -n 's/^[[:space:]]*\\(realm = \\)/\\1/p'
+          [ ! -e /var/lib/samba/private/passdb.tdb ] || pdbedit --list 2> /dev/null | sed 's/:.*//; s/^/the user /'
+        fi""";
+  }
+
+  @Override
+  public String check() {
+    Layer.Export first = server.first();
+    return ReadinessProbe.remote(
+            first.ready().orElseThrow(), server.cluster().addressOf(first).address().address())
+        .orElseThrow();
+  }
+
+  private static Share.Smb share(Layer.Export export) {
+    return (Share.Smb) export.share();
+  }
+}
