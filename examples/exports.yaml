@@ -12,12 +12,17 @@ networks:
 layers:
   r0:    { type: drbd, over: /dev/disk/by-id/virtio-data, prefer: nas1 }
   store: { type: vg, over: r0 }
-  files: { type: lv, over: store, size: 256M }
-  disk:  { type: lv, over: store, size: 128M }
-  data:  { type: ext4, over: files, mount: /srv/data }
   ip:    { type: vip, over: r0, network: lan, address: 10.1.0.30/24 }
+
+  lv1:   { type: lv, over: store, size: 128M }
+  data:  { type: ext4, over: lv1, mount: /srv/data }
   home:  { type: nfs, over: [data, ip], clients: [10.1.0.0/24] }
-  docs:  { type: smb, over: [data, ip], users: [accounting] }
+
+  lv2:   { type: lv, over: store, size: 128M }
+  files: { type: ext4, over: lv2, mount: /srv/files }
+  docs:  { type: smb, over: [files, ip], users: [accounting] }
+
+  disk:  { type: lv, over: store, size: 128M }
   lun0:  { type: iscsi, over: [disk, ip], initiators: ["iqn.2026-01.com.example:host1"], chap: host1 }
 
 failover: manual

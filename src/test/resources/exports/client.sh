@@ -88,6 +88,20 @@ identity() {
   cat "$device/wwid"
 }
 
+# The node must not assemble this array.
+make_array() {
+  mdadm --create --run --level=1 --raid-devices=2 --metadata=1.2 /dev/md0 $disk missing
+  udevadm settle
+  mdadm --stop /dev/md0
+}
+
+read_all() {
+  echo back | dd of=/mnt/nfs/back conv=fsync status=none
+  dd if=$disk of=/dev/null bs=4096 count=1 iflag=direct status=none
+  until mount_smb /mnt/other 'another one'; do sleep 1; done
+  umount /mnt/other
+}
+
 size() { identity > /dev/null; blockdev --getsize64 $disk; }
 
 "$@"

@@ -111,6 +111,7 @@ public enum Code implements MessageCode {
   EXPORT_FOREIGN("EXPORT-01", "The node's server has exports of its own"),
   EXPORT_NO_SECRET("EXPORT-02", "Password is not set"),
   EXPORT_SECRET_DIFFERS("EXPORT-03", "Password differs between the nodes"),
+  EXPORT_SHARED_FILE_SYSTEM("EXPORT-04", "NFS clients can reach other data on the file system"),
 
   FS_DISK_NOT_FOUND("FS-01", "Disk not found"),
   FS_NOT_BLANK("FS-02", "Device is not blank"),

@@ -359,6 +359,11 @@ public final class Context {
         .orElseGet(() -> Shrinking.unsupported(layer));
   }
 
+  /** The reason why the layer's data cannot be replaced by a snapshot or a backup now. */
+  public Optional<String> restoreObstacle(Layer layer) {
+    return engines.of(layer, Workload.class).flatMap(engine -> engine.restoreObstacle(layer, this));
+  }
+
   /** The path of a container's or VM's own files; empty for other layers. */
   public Optional<String> files(Layer layer) {
     return engines.of(layer, Workload.class).flatMap(engine -> engine.files(layer, this));

@@ -20,6 +20,14 @@ public interface Workload extends LayerEngine {
   }
 
   /**
+   * The reason why the layer's data cannot be replaced now, even with the layer stopped meanwhile;
+   * a sentence.
+   */
+  default Optional<String> restoreObstacle(Layer layer, Context context) {
+    return Optional.empty();
+  }
+
+  /**
    * Shell for a restore test: starts the layer from its restored data, without a network, checks it
    * and stops it. Empty where the layer cannot be tested so.
    *

@@ -11,6 +11,7 @@ public enum Manual {
   CLUSTER_FILE("cluster-file.md", "The cluster file"),
   DISK_WITH_DATA("troubleshooting.md", "A disk is not blank"),
   SYSTEM_DISKS("system-disks.md", "Use the disks that hold the operating system"),
+  EXPORTS("exports.md", "NFS, SMB and iSCSI exports"),
   BEFORE_RESYNC("snapshots.md", "Before a resync"),
   SOURCE_DIED("troubleshooting.md", "The other node died during a resync"),
   THIRD_COPY("disaster-recovery.md", "Three-node replication and disaster recovery"),

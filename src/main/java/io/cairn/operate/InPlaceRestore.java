@@ -106,7 +106,15 @@ public final class InPlaceRestore {
         .filter(use -> context.facts(use.node()).isEmpty())
         .findFirst()
         .map(InPlaceRestore::silent)
+        .or(this::hasClients)
         .or(() -> Optional.of(new Prospect.Possible(Plan.of(fetches), change())));
+  }
+
+  private Optional<Prospect> hasClients() {
+    return uses.stream()
+        .flatMap(use -> context.restoreObstacle(use.layer()).stream())
+        .findFirst()
+        .map(why -> new Prospect.Refused(why + " Unmount the disk on the initiator, and log out."));
   }
 
   /**

@@ -166,6 +166,14 @@ record VolumeSet(SnapshotTarget.Volumes volumes, Context context) {
                     "Restore a volume higher in the stack."));
   }
 
+  /** Refuses while a client has cached blocks of the volumes. */
+  Optional<Answer> hasClients() {
+    return over().stream()
+        .flatMap(layer -> context.restoreObstacle(layer).stream())
+        .findFirst()
+        .map(why -> new Answer.Refused(why, "Unmount the disk on the initiator, and log out."));
+  }
+
   /** Stops everything over the volumes, restores them, and starts everything again. */
   Answer rollBack(SnapshotName name) {
     SnapshotName keep = keep();

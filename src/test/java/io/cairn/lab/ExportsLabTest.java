@@ -103,36 +103,70 @@ class ExportsLabTest {
     }
     program.cairn("apply", "--yes", "--lab").exits(0);
     program.awaitHealthy("exports");
+    client("make_array").exits(0);
     program.cairn("move", "docs", "nas2", "--yes", "--lab").exits(0);
 
+    assertThat(program.on("nas2", "udevadm settle; cat /sys/block/dm-*/holders/*/dev").text())
+        .doesNotContain("9:");
     assertThat(client("mount_smb /mnt/other " + SECRET).text()).contains("Permission denied");
     client("mount_smb /mnt/other 'another one' && umount /mnt/other").exits(0);
   }
 
+  /** No command of Cairn runs between the boot and the clients' requests. */
   @Test
   @Order(4)
+  void exportsReturnAfterAllPowerWasCut() {
+    for (String action : List.of("off", "on")) {
+      program.cairn("lab", "power", action, "nas1").exits(0);
+      program.cairn("lab", "power", action, "nas2").exits(0);
+    }
+
+    client("read_all").exits(0);
+    program.awaitHealthy("exports");
+    program.cairn("move", "docs", "nas2", "--yes", "--lab").exits(0);
+  }
+
+  @Test
+  @Order(5)
   void exportsGrowChangeAndGo() throws IOException {
     program.cairn("grow", "disk", "192M", "--yes", "--lab").exits(0);
     assertThat(client("size").exits(0).text().strip()).isEqualTo(String.valueOf(192 << 20));
 
+    program.cairn("snapshot", "create", "lun0", "first", "--size", "16M", "--lab").exits(0);
+    assertThat(
+            program.cairn("snapshot", "restore", "lun0", "first", "--yes", "--lab").exits(1).text())
+        .contains("host1 is logged in");
+
     edit("clients: [10.1.0.0/24] }", "clients: [10.1.0.7] }\n" + SECOND);
     program.cairn("apply", "--yes", "--lab").exits(0);
     assertThat(program.on("nas2", TRY_LOCK).exits(32).text()).contains("No such file");
-    String readsSecond = "mount -t nfs 10.1.0.30:/srv/data/docs /mnt/other && cat /mnt/other/1";
+    String readsSecond = "mount -t nfs 10.1.0.30:/srv/files/docs /mnt/other && cat /mnt/other/1";
     assertThat(program.on("client", readsSecond).exits(0).text()).startsWith("1 ");
 
-    for (String layer : List.of("home", "docs", "lun0")) {
-      program.cairn("destroy", layer, "--destroy", layer, "--yes", "--lab").exits(0);
-    }
+    program.on("nas1", "apt-get -qy reinstall nfs-kernel-server samba").exits(0);
+    assertThat(
+            program
+                .on(
+                    "nas1",
+                    "journalctl --boot --unit=cairn-primary-r0 | tail -n 3; systemctl --failed")
+                .text())
+        .doesNotContain("ailed");
+
+    program.cairn("destroy", "lun0", "--destroy", "lun0", "--yes", "--lab").exits(0);
+    Files.writeString(FILE, Files.readString(FILE).replaceAll("(?m)^  (home|docs|lun0):.*\n", ""));
+    program.cairn("apply", "--yes", "--lab").exits(0);
     program.on("client", "cat /mnt/other/2").exits(0);
     assertThat(program.on("nas2", "exportfs -s; ss -Htln; ls /srv/data/home").exits(0).text())
-        .contains("/srv/data/docs", "log")
+        .contains("/srv/files/docs", "log")
         .doesNotContain("/srv/data/home", ":445", ":3260");
+    program
+        .on("nas2", "test -s /srv/files/.cairn-nfs/main.sqlite && ! test -e /srv/data/.cairn-nfs")
+        .exits(0);
     program.cairn("lab", "down").exits(0);
   }
 
   private static final String SECOND =
-      "  copy: { type: nfs, over: [data, ip], path: docs, clients: [10.1.0.0/24], options: [ro] }";
+      "  copy: { type: nfs, over: [files, ip], path: docs, clients: [10.1.0.0/24], options: [ro] }";
 
   private Program.Said client(String action) {
     return program.on("client", "timeout 600 sh /root/client.sh " + action);

@@ -5,6 +5,7 @@ import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
+import io.cairn.graph.Manual;
 import io.cairn.graph.Share;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
@@ -60,7 +61,9 @@ public final class ExportGrammar {
               "NFS export",
               """
               A directory that the kernel's NFS server exports by NFSv4. File handles and locks survive a
-              failover. The manual page is docs/exports.md.""",
+              failover: see\s"""
+                  + Manual.EXPORTS.file()
+                  + ".",
               List.of(
                   "Installs nfs-kernel-server, and runs it only where the file system is mounted.",
                   "Keeps the server's record of its clients on the file system, and gives the server the same scope on all nodes.",
@@ -92,7 +95,9 @@ public final class ExportGrammar {
               "SMB share",
               """
               A directory that Samba shares under the layer's name, with the same users and passwords on all
-              nodes. The manual page is docs/exports.md.""",
+              nodes: see\s"""
+                  + Manual.EXPORTS.file()
+                  + ".",
               List.of(
                   "Installs Samba, and runs smbd only where the file system is mounted.",
                   "Creates a locked system account for each user who has none.",
@@ -107,14 +112,12 @@ public final class ExportGrammar {
       new LayerType(
           "iscsi",
           ProvidedKind.SERVICE,
-          List.of(
-              ProvidedKind.VOLUME, ProvidedKind.THIN, ProvidedKind.REPLICA, ProvidedKind.ADDRESS),
-          "An iSCSI target depends on a block device and a floating IP.",
+          List.of(ProvidedKind.VOLUME, ProvidedKind.THIN, ProvidedKind.ADDRESS),
+          "An iSCSI target depends on a logical volume and a floating IP. Directly on DRBD, the nodes would see the initiator's partitions and volumes on the backing disk.",
           Form.of(
               LayerGrammar.typeKey("iscsi"),
               LayerGrammar.overSeveral(
-                  "The DRBD resource or a volume on it, and the floating IP of the portal.",
-                  "[vol, ip]"),
+                  "A logical volume on DRBD, and the floating IP of the portal.", "[vol, ip]"),
               Key.required(
                   "initiators",
                   new Shape.ListOf(TextRule.IQN),
@@ -135,13 +138,15 @@ public final class ExportGrammar {
           new LayerPage(
               "iSCSI target",
               """
-              A block device that the kernel's target (LIO) exports as LUN 0 of a target of its own. The
-              manual page is docs/exports.md.""",
+              A logical volume that the kernel's target (LIO) exports as LUN 0 of a target of its own: see\s"""
+                  + Manual.EXPORTS.file()
+                  + ".",
               List.of(
-                  "Creates the target only where the device is active, with the same serial number and WWN on all nodes.",
+                  "Creates the target only where the volume is active, with the same serial number and WWN on all nodes.",
                   GATE),
               List.of(
-                  "A device that another layer is over.",
+                  "A volume that another layer is over.",
+                  "A restore while an initiator is logged in.",
                   "SCSI reservations by an initiator, since they would be lost in a failover."),
               """
               r0:   { type: drbd, over: /dev/disk/by-id/virtio-store1, nodes: [node1, node2], prefer: node1 }

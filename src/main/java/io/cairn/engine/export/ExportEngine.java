@@ -55,6 +55,20 @@ public final class ExportEngine implements Activatable, Workload, Monitored {
     return Optional.empty();
   }
 
+  /** An initiator would log in again, and write its cached blocks over the restored ones. */
+  @Override
+  public Optional<String> restoreObstacle(Layer layer, Context context) {
+    ExportServer server = ExportServer.of(layer, context.cluster());
+    return server.nodes().stream()
+        .flatMap(node -> context.facts(node).stream())
+        .flatMap(facts -> ExportFacts.of(server, facts).initiators(layer.name()).stream())
+        .findFirst()
+        .map(
+            initiator ->
+                "%s is logged in to %s, and would corrupt the restored disk."
+                    .formatted(initiator, layer.name()));
+  }
+
   @Override
   public Optional<HealthCheck> healthCheck(Layer layer, NodeName node, Cluster cluster) {
     ExportServer server = ExportServer.of(layer, cluster);
@@ -75,7 +89,8 @@ public final class ExportEngine implements Activatable, Workload, Monitored {
 
   @Override
   public List<Step> plan(Context context) {
-    List<Step> steps = new ArrayList<>();
+    List<Step> steps =
+        new ArrayList<>(context.onEachNode(node -> FormerServers.steps(node, context)));
     for (ExportServer server : ExportServer.all(context.cluster())) {
       for (NodeName node : server.nodes()) {
         context
@@ -140,6 +155,11 @@ public final class ExportEngine implements Activatable, Workload, Monitored {
     return ExportServer.all(context.cluster()).stream()
         .flatMap(server -> new ExportStates(server, context).all().stream())
         .toList();
+  }
+
+  @Override
+  public List<Finding> check(Cluster cluster) {
+    return ExportRules.sharedFileSystems(cluster);
   }
 
   @Override

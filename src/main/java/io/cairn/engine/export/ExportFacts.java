@@ -3,6 +3,7 @@ package io.cairn.engine.export;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.readiness.ReadyState;
+import io.cairn.graph.LayerName;
 import io.cairn.shell.Reply;
 import io.cairn.shell.Script;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  * @param isStale whether the files or secrets have changed since the server loaded them
  * @param secrets the time at which each secret was set, by its key
  * @param foreign the administrator's own exports, as long as Cairn has not set up the server
+ * @param sessions the iSCSI sessions, each as the layer and the initiator
  */
 record ExportFacts(
     String unitState,
@@ -26,11 +28,13 @@ record ExportFacts(
     boolean isStale,
     ReadyState ready,
     Map<String, Long> secrets,
-    List<String> foreign) {
+    List<String> foreign,
+    List<String> sessions) {
 
   ExportFacts {
     secrets = Map.copyOf(secrets);
     foreign = List.copyOf(foreign);
+    sessions = List.copyOf(sessions);
   }
 
   private static String probeName(ExportServer server) {
@@ -50,6 +54,7 @@ record ExportFacts(
                 [ -e @applied@ ] || exit 0
                 echo 'ours yes'
                 sh @script@ is-loaded || echo 'stale yes'
+                sh @script@ sessions
                 @ready@""")
             .with("unit", server.unit())
             .with("secrets", server.secrets())
@@ -76,13 +81,19 @@ record ExportFacts(
             .filter(line -> line.matches("\\S+ [0-9]{1,18}"))
             .map(line -> line.split(" "))
             .collect(Collectors.toMap(words -> words[0], words -> Long.parseLong(words[1]))),
-        values(lines, "foreign").toList());
+        values(lines, "foreign").toList(),
+        values(lines, "session").toList());
   }
 
   private static Stream<String> values(List<String> lines, String word) {
     return lines.stream()
         .filter(line -> line.startsWith(word + " "))
         .map(line -> line.substring(word.length() + 1));
+  }
+
+  /** The initiators that are logged in to that target. */
+  List<String> initiators(LayerName target) {
+    return values(sessions, target.text()).toList();
   }
 
   boolean isActive() {

@@ -2,6 +2,7 @@ package io.cairn.engine.export;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.step.Command;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
@@ -27,6 +28,12 @@ record ExportFiles(ExportServer server) {
     return Stream.concat(Stream.of(server.script()), others().map(ManagedFile::path)).toList();
   }
 
+  /** With the drop-ins of former floating IPs. The script is last: it can repeat its removal. */
+  private List<String> installed() {
+    return Stream.concat(Stream.of(gate("cairn-address-*.service")), paths().reversed().stream())
+        .toList();
+  }
+
   private Stream<ManagedFile> others() {
     Protocol protocol = server.protocol();
     return Stream.of(protocol.configuration(), protocol.units(), gates()).flatMap(List::stream);
@@ -43,8 +50,13 @@ record ExportFiles(ExportServer server) {
         .toList();
   }
 
+  /** Stops the server of that script, and removes its files and secrets. */
+  static Command removal(String script) {
+    return Command.script("[ ! -e %1$s ] || /bin/sh %1$s remove".formatted(script));
+  }
+
   /** The drop-in for a floating IP's unit. */
-  String gate(String unit) {
+  private String gate(String unit) {
     return Units.path(unit) + ".d/cairn-" + server.name() + ".conf";
   }
 
@@ -56,11 +68,11 @@ record ExportFiles(ExportServer server) {
             Stream.of(server.script()), protocol.configuration().stream().map(ManagedFile::path));
     String text =
         Script.resource(ExportFiles.class, "export.sh")
-            .with("server", server.name())
             .with("unit", server.unit())
             .with("port", share.port())
             .with("secrets", server.secrets())
             .with("applied", server.applied())
+            .with("installed", String.join(" ", installed()))
             .with("files", loaded.collect(Collectors.joining(" ")))
             .with(
                 "users", String.join(" ", server.logins().stream().map(ExportLogin::key).toList()))

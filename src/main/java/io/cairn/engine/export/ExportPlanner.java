@@ -48,9 +48,11 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
 
   /** Debian starts a server when its package is installed. */
   private Command stopUnlessOurs() {
+    List<String> units = new ArrayList<>(List.of(server.unit()));
+    units.addAll(server.protocol().helpers());
     return Command.script(
         "[ -e %s ] || ! systemctl is-active --quiet -- %2$s || systemctl stop -- %2$s"
-            .formatted(server.applied(), server.unit()));
+            .formatted(server.applied(), Shell.join(units)));
   }
 
   private Optional<Step> configure(NodeFacts facts, ExportFacts seen) {
@@ -119,7 +121,11 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
 
   private Step reload() {
     Step.Builder step =
-        serving(server.first().name(), "reload", "reload")
+        serving(
+                server.first().name(),
+                "reload",
+                "\"$(if %s; then echo restart; else echo reload; fi)\""
+                    .formatted(server.run("needs_restart")))
             .says("Reload " + server.words(), "it runs with a former configuration")
             .mark(PlanSymbol.CHANGE);
     server.exports().forEach(export -> step.provides(Condition.active(export.name(), node)));
@@ -130,7 +136,11 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
     return Step.layer(layer, verb, node)
         .runs(stopUnlessOurs(), systemctl(action))
         .check(Guard.that(server.words() + " answers", server.protocol().check()))
-        .needs(Condition.node("network", node), configured(), secretsCopied())
+        .needs(
+            Condition.node("network", node),
+            configured(),
+            secretsCopied(),
+            FormerServers.removed(node))
         .needs(server.below().stream().map(lower -> Condition.active(lower.name(), node)).toList());
   }
 
@@ -165,32 +175,15 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
             .says("Stop exporting " + server.protocol().location(export), "it is to be destroyed")
             .mark(PlanSymbol.DESTROY)
             .effect(Effect.DISRUPTIVE)
-            .provides(Condition.stopped(export.name(), node), Condition.gone(export.name(), node))
-            .runs(
-                Command.script(
-                    """
-                    if [ -e %s ]; then
-                      systemctl stop -- %s
-                      %s
-                    fi
-                    rm --force -- %s"""
-                        .formatted(
-                            server.script(),
-                            server.unit(),
-                            server.run("open"),
-                            files.gate("cairn-address-*.service"))));
+            .provides(Condition.stopped(export.name(), node), Condition.gone(export.name(), node));
     List<Layer.Export> kept =
         server.exports().stream()
             .filter(other -> !context.mayDestroy(other) && files.has(other, facts))
             .toList();
     if (kept.isEmpty()) {
-      return step.runs(
-              Command.script(
-                  "rm --force -- %s\nrm --force --recursive -- %s"
-                      .formatted(Shell.join(files.paths()), server.secrets())),
-              UnitCommands.RELOAD)
-          .build();
+      return step.runs(ExportFiles.removal(server.script())).build();
     }
+    step.runs(Command.script(server.run("halt")));
     writes(step, new ExportFiles(new ExportServer(kept, server.cluster())).on(node, context));
     if (ExportFacts.of(server, facts).isServing()) {
       step.runs(systemctl("start"));

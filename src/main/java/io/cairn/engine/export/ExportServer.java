@@ -59,7 +59,11 @@ record ExportServer(List<Layer.Export> exports, Cluster cluster) {
 
   /** The server's name in paths and probes. */
   String name() {
-    return unit().replaceFirst("^cairn-", "").replaceFirst("\\.service$", "");
+    return name(unit());
+  }
+
+  private static String name(String unit) {
+    return unit.replaceFirst("^cairn-", "").replaceFirst("\\.service$", "");
   }
 
   /** As in {@code the NFS server}. */
@@ -113,7 +117,11 @@ record ExportServer(List<Layer.Export> exports, Cluster cluster) {
   }
 
   String script() {
-    return "/usr/local/lib/cairn/export-" + name() + ".sh";
+    return script(unit());
+  }
+
+  static String script(String unit) {
+    return "/usr/local/lib/cairn/export-" + name(unit) + ".sh";
   }
 
   /** The command that runs an action of the script. */

@@ -10,6 +10,7 @@ import io.cairn.graph.Share;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** The targets of the kernel's LIO behind one floating IP. */
 record IscsiServer(ExportServer server) implements Protocol {
@@ -21,7 +22,26 @@ record IscsiServer(ExportServer server) implements Protocol {
 
   @Override
   public List<ManagedFile> configuration() {
-    return List.of();
+    String rules = server.exports().stream().map(this::rule).collect(Collectors.joining());
+    return List.of(
+        ManagedFile.whole("/etc/udev/rules.d/61-cairn-" + server.name() + ".rules", rules));
+  }
+
+  /**
+   * The node must not assemble an array, activate a volume group or scan a Btrfs that an initiator
+   * has put into its LUN. Their rules follow this one, and all test the signature that blkid found.
+   */
+  private String rule(Layer.Export export) {
+    Layer volume = server.storage(export);
+    Layer group =
+        server.cluster().downFrom(volume).reversed().stream()
+            .filter(Layer.VolumeGroup.class::isInstance)
+            .findFirst()
+            .orElseThrow();
+    return """
+        SUBSYSTEM=="block", ENV{DM_VG_NAME}=="%s", ENV{DM_LV_NAME}=="%s", ENV{ID_FS_TYPE}=""
+        """
+        .formatted(group.name(), volume.name());
   }
 
   @Override
@@ -58,7 +78,8 @@ record IscsiServer(ExportServer server) implements Protocol {
                 location(export),
                 server.uuid(export),
                 share(export).chap().orElse("")));
-    arguments.addAll(share(export).initiators());
+    // LIO compares in lower case (iscsi_target_nego.c, iscsi_initiatorname_tolower)
+    share(export).initiators().forEach(name -> arguments.add(name.toLowerCase(Locale.ROOT)));
     return arguments;
   }
 
@@ -67,6 +88,14 @@ record IscsiServer(ExportServer server) implements Protocol {
   public String location(Layer.Export export) {
     String name = "iqn.2003-01.org.linux-iscsi." + server.cluster().name() + ":" + export.name();
     return share(export).iqn().orElse(name.replace('_', '-').toLowerCase(Locale.ROOT));
+  }
+
+  /** targetcli's default portal, and tgt's, would keep Cairn's from binding. */
+  @Override
+  public String foreignExports() {
+    return """
+        ss --no-header --listening --tcp --numeric 'sport = :3260' |
+          awk '$4 ~ /^(0.0.0.0|\\*|\\[::\\]):/ { print "a portal on " $4 }'""";
   }
 
   @Override

@@ -88,10 +88,21 @@ record NfsServer(ExportServer server) implements Protocol {
             %sPartOf=%s
 
             [Service]
+            Type=exec
             ExecStart=
             ExecStart=%s
+            ExecStartPost=%s
             """
-                .formatted(files.dependencies(), server.unit(), server.run("track_clients"))));
+                .formatted(
+                    files.dependencies(),
+                    server.unit(),
+                    server.run("track_clients"),
+                    server.run("await_tracker"))));
+  }
+
+  @Override
+  public List<String> helpers() {
+    return List.of("nfsdcld.service");
   }
 
   @Override

@@ -18,6 +18,11 @@ sealed interface Protocol permits NfsServer, SambaServer, IscsiServer {
   /** The unit file or the drop-ins, the same on all nodes. */
   List<ManagedFile> units();
 
+  /** Further units that the package starts, and that must not keep their former settings. */
+  default List<String> helpers() {
+    return List.of();
+  }
+
   /** The arguments with which the protocol's script receives an export. */
   List<String> arguments(Layer.Export export, NodeName node, Context context);
 

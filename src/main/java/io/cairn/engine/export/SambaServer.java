@@ -7,6 +7,7 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.Share;
+import io.cairn.shell.Shell;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -19,7 +20,7 @@ record SambaServer(ExportServer server) implements Protocol {
 
   @Override
   public Requirements requirements() {
-    return new Requirements(List.of("samba", "nftables"), List.of());
+    return new Requirements(List.of("samba", "python3-samba", "nftables"), List.of());
   }
 
   // smb.conf(5). The server's GUID is derived from its NetBIOS name, and with multichannel a client
@@ -54,6 +55,7 @@ record SambaServer(ExportServer server) implements Protocol {
             .checkedBy("testparm", "--suppress-prompt", ManagedFile.CANDIDATE));
   }
 
+  /** A client reopens its files after a failover, and would not notice writes lost from a cache. */
   private String section(Layer.Export export) {
     Share.Directory directory = share(export).directory();
     Share.Owner owner = directory.owner().orElse(Share.Owner.NOBODY);
@@ -61,15 +63,16 @@ record SambaServer(ExportServer server) implements Protocol {
 
         [%s]
         path = %s
+        force user = %s
         valid users = %s
         read only = no
-        force user = %s
+        sync always = yes
         """
         .formatted(
             export.name(),
             directory.in(server.mount(export)),
-            String.join(" ", share(export).users()),
-            owner.equals(Share.Owner.NOBODY) ? "nobody" : "smb-" + owner.uid() + "-" + owner.gid());
+            owner.equals(Share.Owner.NOBODY) ? "nobody" : "smb-" + owner.uid() + "-" + owner.gid(),
+            String.join(" ", share(export).users()));
   }
 
   @Override
@@ -113,10 +116,8 @@ record SambaServer(ExportServer server) implements Protocol {
 
   @Override
   public String check() {
-    Layer.Export first = server.first();
-    return ReadinessProbe.remote(
-            first.ready().orElseThrow(), server.cluster().addressOf(first).address().address())
-        .orElseThrow();
+    String accepts = ReadinessProbe.test(server.first().ready().orElseThrow());
+    return "sh -c " + Shell.quote(server.run("check") + " && " + accepts);
   }
 
   private static Share.Smb share(Layer.Export export) {

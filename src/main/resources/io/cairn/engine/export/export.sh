@@ -1,9 +1,11 @@
-#!/bin/sh
+## The script of one export server; its units and Cairn run it on the nodes.
 # shellcheck disable=SC2317,SC2329,SC2034
 set -eu
+umask 022
 export LC_ALL=C PATH=/usr/sbin:/usr/bin:/sbin:/bin
-server=@server@ unit=@unit@ port=@port@ secrets=@secrets@ applied=@applied@
+unit=@unit@ port=@port@ secrets=@secrets@ applied=@applied@
 files=@files@
+installed=@installed@
 users=@users@
 
 each_export() {
@@ -35,14 +37,22 @@ open_port() { # NAME
   nft "add table inet cairn-gate-$port-$1; delete table inet cairn-gate-$port-$1"
 }
 
+is_open() { ! nft list table inet "cairn-gate-$port-$1" > /dev/null 2>&1 || fail "port $port of $3 is closed"; }
+
 # A client of an enclosing export could replace a directory by a link to anywhere on the node.
+has_no_link() { # MOUNT DIRECTORY
+  [ "$(realpath --canonicalize-missing -- "$2")" = "$(realpath -- "$1")${2#"$1"}" ] || fail "$2 contains a symbolic link"
+}
+
 make_directory() { # MOUNT DIRECTORY OWNER enforce|create
   mountpoint --quiet -- "$1" || fail "$1 is not mounted"
-  [ "$(realpath --canonicalize-missing -- "$2")" = "$(realpath -- "$1")${2#"$1"}" ] || fail "$2 contains a symbolic link"
+  has_no_link "$1" "$2"
   if [ ! -d "$2" ]; then
-    mkdir --parents --mode=0755 -- "$2.cairn-new"
+    has_no_link "$1" "$2.cairn-new"
+    mkdir --parents -- "$2.cairn-new"
     chown --no-dereference -- "$3" "$2.cairn-new"
     mv --no-target-directory -- "$2.cairn-new" "$2"
+    has_no_link "$1" "$2"
     sync --file-system -- "$2"
   elif [ "$4" = enforce ]; then
     chown --no-dereference -- "$3" "$2"
@@ -74,17 +84,36 @@ prune_secrets() {
 # shellcheck disable=SC2086
 digest() { { cat -- $files "$secrets"/* 2> /dev/null || :; } | sha256sum; }
 
+halt() {
+  systemctl stop -- "$unit"
+  each_address open_port
+}
+
+remove() {
+  halt
+  unconfigure
+  rm --force --recursive -- "$secrets"
+  # shellcheck disable=SC2086
+  rm --force -- $installed
+  systemctl daemon-reload
+}
+
+needs_restart() { return 1; }
+unconfigure() { :; }
+sessions() { :; }
+
 @protocol@
 
 case $1 in
   configure) prune_secrets; configure ;;
-  start) digest > "$applied.new"; start ;;
+  start) mkdir --parents -- "${applied%/*}"; digest > "$applied.new"; start ;;
   started) mv -- "$applied.new" "$applied"; each_address open_port ;;
   reload) loaded=$(digest); reload; echo "$loaded" > "$applied"; each_address open_port ;;
-  open) each_address open_port ;;
+  halt) halt ;;
+  remove) remove ;;
   close) only=${2-}; each_address close_port ;;
   stopped) rm --force -- "$applied"; stopped ;;
-  check) check ;;
+  check) each_address is_open; check ;;
   is-loaded) [ "$(digest)" = "$(cat -- "$applied")" ] ;;
   store) store "$2" ;;
   password)

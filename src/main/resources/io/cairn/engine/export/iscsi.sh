@@ -112,14 +112,16 @@ start() {
 reload() { start; }
 stopped() { remove_others ''; }
 
+# Prints "session NAME INITIATOR" for each initiator that is logged in.
+list_sessions() { sed -n "s/^InitiatorName: /session $1 /p" "$fabric/$3"/tpgt_1/acls/*/info 2> /dev/null || :; }
+sessions() { each_export list_sessions; }
+
 # LIO would log a failed login for each connection of a health check.
 is_served() {
   [ "$(cat "$fabric/$3/tpgt_1/enable" 2> /dev/null)" = 1 ] && [ -d "$fabric/$3/tpgt_1/np/$portal" ] &&
     [ -L "$fabric/$3/tpgt_1/lun/lun_0/disk" ] || fail "the target $3 is not enabled"
 }
-is_open() { ! nft list table inet "cairn-gate-$port-$1" > /dev/null 2>&1 || fail "port $port of $3 is closed"; }
 check() {
   each_address set_portal
   each_export is_served
-  each_address is_open
 }

@@ -1,6 +1,9 @@
 ## The NFS part of export.sh. An export is: MOUNT DIRECTORY OWNER enforce|create
 # shellcheck shell=sh disable=SC2154,SC2317,SC2329
-configure() { :; }
+# The package's postinst restarts the server under this alias even if it is disabled, which on a standby would promote DRBD.
+# invoke-rc.d(8) skips a masked name.
+configure() { ln --symbolic --force /dev/null /etc/systemd/system/nfs-kernel-server.service; }
+unconfigure() { rm --force /etc/systemd/system/nfs-kernel-server.service; }
 start() { each_export make_directory; }
 reload() { start; exportfs -r; }
 stopped() { :; }
@@ -14,20 +17,45 @@ make_state() {
   mountpoint --quiet -- "$1" || fail "$1 is not mounted"
   state=$1/.cairn-nfs
   if [ -e "$state" ] || [ -L "$state" ]; then mv --no-target-directory -- "$state" "$state.$(date +%s)"; fi
-  mkdir --mode=0700 -- "$state"
+  former=$(cat "$applied.state" 2> /dev/null) || :
+  if [ -n "$former" ] && is_private "$former"; then mv -- "$former" "$state"; else mkdir --mode=0700 -- "$state"; fi
+  sync --file-system -- "$state"
 }
+
+# The file system with the database is no longer exported: a restart moves the database.
+needs_restart() {
+  state=''
+  each_export find_state
+  [ "$state" != "$(cat "$applied.state" 2> /dev/null)" ]
+}
+
 track_clients() {
   state=''
   each_export find_state
   each_export make_state
-  exec nfsdcld --storagedir "$state"
+  mkdir --parents -- "${applied%/*}"
+  echo "$state" > "$applied.state"
+  exec nfsdcld --foreground --storagedir "$state"
+}
+
+tracker_has() { # PATTERN of an open file
+  [ -n "$(find "/proc/$(systemctl show --property=MainPID --value nfsdcld.service)/fd" -lname "$1" 2> /dev/null)" ]
+}
+
+# The kernel waits only a second for nfsdcld, and then keeps its own records (fs/nfsd/nfs4recover.c, nfsd4_cld_tracking_init).
+# nfsdcld watches for the kernel's pipe once its database is open (nfs-utils, utils/nfsdcld/nfsdcld.c).
+await_tracker() {
+  until tracker_has '*inotify'; do
+    kill -0 "$MAINPID"
+    sleep 0.1
+  done
 }
 
 # A client reclaims its locks only from a server with the same scope (RFC 8881, 8.4.2.1), and the kernel takes the scope
 # from the host name of the process that starts it (fs/nfsd/nfssvc.c, nfsd_svc).
 serve() { # SCOPE
   # shellcheck disable=SC2016
-  exec unshare --uts sh -c 'hostname "$0" && exec rpc.nfsd' "$1"
+  exec unshare --uts sh -c 'echo "$0" > /proc/sys/kernel/hostname && exec rpc.nfsd' "$1"
 }
 
 # The kernel accepts connections even without a thread to serve them. 8.1 is port 2049 (RFC 5665, 5.2.3.3).
@@ -38,9 +66,8 @@ answers() { # NAME FAMILY ADDRESS
 }
 is_exported() { grep --quiet --fixed-strings -- "$2	" /var/lib/nfs/etab || fail "$2 is not exported"; }
 check() {
-  for daemon in nfs-mountd nfsdcld; do
-    systemctl is-active --quiet $daemon.service || fail "$daemon does not run"
-  done
+  systemctl is-active --quiet nfs-mountd.service || fail 'rpc.mountd does not run'
+  tracker_has '*/nfsd/cld' && tracker_has '*/.cairn-nfs/*' || fail 'nfsdcld does not record the clients on the replicated file system'
   each_export is_exported
   each_address answers
 }

@@ -48,15 +48,28 @@ login.set_password(sys.stdin.buffer.readline().decode().rstrip("\r\n"))
 print(login.get_nt_hash().hex().upper())'
 }
 
-start() { each_export make_directory; add_accounts; write_passwords; }
+prepare() { each_export make_directory; add_accounts; write_passwords; }
 
-# smbd checks the users of a share only when a client connects (smbcontrol(1), close-denied-share).
+# Prints "SHARE PATH OWNER USER" for each user of each share.
+grants() {
+  awk '/^\[/ { share = substr($0, 2, length($0) - 2) } $1 == "path" { path = $3 } $1 == "force" { owner = $4 }
+    $1 == "valid" { for (i = 4; i <= NF; i++) print share, path, owner, $i }' $conf
+}
+
+start() { prepare; grants > "$applied.grants"; }
+
+# smbd checks a user only when the client connects, so a share that has lost a grant is closed for all its clients.
+# close-denied-share would test the forced user, and close every share (source3/smbd/conn_msg.c).
 reload() {
-  start
+  prepare
   smbcontrol --configfile=$conf smbd reload-config
-  for share in $(sed -n 's/^\[\(.*\)\]$/\1/p' $conf | grep -v -x global); do
-    smbcontrol --configfile=$conf smbd close-denied-share "$share"
+  for share in $(grants | grep -v -x -F -f - "$applied.grants" | cut -d ' ' -f 1 | uniq); do
+    smbcontrol --configfile=$conf smbd close-share "$share"
   done
+  grants > "$applied.grants"
 }
 
 stopped() { rm --force /run/cairn/smbpasswd; }
+
+# The health check also connects to the port.
+check() { :; }

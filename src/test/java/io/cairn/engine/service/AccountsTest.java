@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
+import io.cairn.engine.ScratchRoot;
 import io.cairn.engine.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.node.NodeEngine;

@@ -2,6 +2,7 @@ package io.cairn.engine.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.engine.ScratchRoot;
 import io.cairn.engine.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.step.Command;

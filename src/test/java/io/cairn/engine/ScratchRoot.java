@@ -1,4 +1,4 @@
-package io.cairn.engine.service;
+package io.cairn.engine;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,7 +9,7 @@ import java.nio.file.Path;
  * Runs shell as root in an empty system in memory, which has this computer's programs read-only.
  * Nothing is kept from one run to the next. It needs root and mount namespaces.
  */
-record ScratchRoot(Path directory) {
+public record ScratchRoot(Path directory) {
   private static final String ENTER =
       """
       mount -t tmpfs -o mode=0755 scratch "$1"
@@ -29,7 +29,7 @@ record ScratchRoot(Path directory) {
       """;
 
   /** What the shell prints, followed by its exit status unless that is 0. */
-  String run(String script) {
+  public String run(String script) {
     try {
       Process shell =
           new ProcessBuilder(

@@ -1,0 +1,45 @@
+package io.cairn.engine.export;
+
+import io.cairn.diagnostic.Code;
+import io.cairn.diagnostic.Finding;
+import io.cairn.diagnostic.Location;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.Layer;
+import io.cairn.graph.Share;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The rule about access that the cluster file does not show. */
+final class ExportRules {
+  private ExportRules() {}
+
+  /** File handles can be guessed (exports(5), "Subdirectory Exports"). */
+  static List<Finding> sharedFileSystems(Cluster cluster) {
+    List<Finding> findings = new ArrayList<>();
+    for (ExportServer server : ExportServer.all(cluster)) {
+      for (Layer.Export export : server.exports()) {
+        if (export.share() instanceof Share.Nfs nfs) {
+          cluster.above(server.storage(export)).stream()
+              .filter(other -> !(other instanceof Layer.Address) && !hasSameClients(other, nfs))
+              .findFirst()
+              .ifPresent(other -> findings.add(reaches(export, other)));
+        }
+      }
+    }
+    return findings;
+  }
+
+  private static boolean hasSameClients(Layer other, Share.Nfs nfs) {
+    return other instanceof Layer.Export(_, _, Share.Nfs theirs)
+        && theirs.clients().containsAll(nfs.clients());
+  }
+
+  private static Finding reaches(Layer.Export export, Layer other) {
+    return Finding.note(Code.EXPORT_SHARED_FILE_SYSTEM)
+        .at(Location.of(export.name()))
+        .saw(other.name() + " is on the same file system", "")
+        .because(
+            "A malicious NFS client can reach files outside the exported directory, as far as their permissions allow.",
+            "If the clients are not trusted with that data, give the export a volume and a file system of its own.");
+  }
+}
