@@ -130,6 +130,7 @@ public enum Code implements MessageCode {
   FW_NO_ADDRESS("FW-01", "Node without an address"),
   FW_FORWARDED_PORTS("FW-02", "Forwarded ports bypass the firewall"),
   FW_RANGE_DOES_NOT_RESTRICT("FW-03", "A port range does not restrict a service's port"),
+  FW_SERVICE_CLOSED("FW-04", "The firewall opens no port for a service"),
 
   GL_NO_QUORUM("GL-01", "Two replicas cannot keep quorum"),
   GL_BRICKS_DIFFER("GL-02", "The volume's bricks differ from the cluster file"),

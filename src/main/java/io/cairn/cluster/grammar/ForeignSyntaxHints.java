@@ -24,6 +24,17 @@ final class ForeignSyntaxHints {
     };
   }
 
+  /** A sentence for a list in place of one value; empty if there is nothing to add. */
+  static String ofList(TextRule rule) {
+    return switch (rule) {
+      case UNIT ->
+          "Declare one service layer for each unit. For Samba or NFS, use a layer of type smb or nfs.";
+      case READY ->
+          "The check connects to one port. To open further ports, list them in 'firewall'.";
+      default -> "";
+    };
+  }
+
   private static String schedule(String text) {
     if (text.matches("@.*|(?:[0-9*]\\S* +){4}\\S+")) {
       return "This is cron's syntax. As a calendar event, '30 */6 * * 1-5' is 'Mon..Fri 0/6:30'.";

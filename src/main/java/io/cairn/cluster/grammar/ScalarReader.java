@@ -35,7 +35,8 @@ public final class ScalarReader {
 
   /** A text that follows the rule. */
   Optional<Word> text(Node node, TextRule rule, Place place) {
-    Optional<Word> word = scalar(node, place, rule.noun() + ": " + rule.rule());
+    String hint = node instanceof SequenceNode ? ForeignSyntaxHints.ofList(rule) : "";
+    Optional<Word> word = scalar(node, place, rule.noun() + ": " + rule.rule(), hint);
     if (word.isEmpty()) {
       return word;
     }
@@ -192,11 +193,16 @@ public final class ScalarReader {
   }
 
   private Optional<Word> scalar(Node node, Place place, String wanted) {
+    return scalar(node, place, wanted, "");
+  }
+
+  private Optional<Word> scalar(Node node, Place place, String wanted, String hint) {
     if (node instanceof ScalarNode scalar && !node.getTag().equals(Tag.NULL)) {
       return Optional.of(new Word(SourceSpan.of(node), scalar.getValue()));
     }
     SourceSpan spot = node instanceof ScalarNode ? place.name() : SourceSpan.of(node);
-    problems.add(problems.at(ProblemCode.WRONG_SHAPE, spot).saw(kind(node, place), wanted));
+    problems.add(
+        problems.at(ProblemCode.WRONG_SHAPE, spot).saw(kind(node, place), wanted).because(hint));
     return Optional.empty();
   }
 

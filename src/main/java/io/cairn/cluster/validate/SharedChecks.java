@@ -49,6 +49,7 @@ final class SharedChecks {
     boolean isOverShared = DrbdGrammar.isShared(draft.layer(over.text()));
     boolean isForShared = Draft.type(layer).offers() == ProvidedKind.SHARED;
     if (isOverShared && !isForShared) {
+      boolean isFileSystem = Draft.type(layer).offers() == ProvidedKind.FILE_SYSTEM;
       problems.add(
           problems
               .at(ProblemCode.NOT_FOR_TWO, over.at())
@@ -58,7 +59,11 @@ final class SharedChecks {
                   "a gfs2")
               .because(
                   "Anything but a cluster file system is corrupted when two nodes write to it.")
-              .correct("leave 'primaries' out of '" + over.text() + "', or use gfs2 there"));
+              .correct(
+                  "leave 'primaries' out of '"
+                      + over.text()
+                      + "'"
+                      + (isFileSystem ? ", or use gfs2 there" : "")));
     } else if (isForShared && !isOverShared) {
       problems.add(
           problems

@@ -15,6 +15,7 @@ import io.cairn.graph.Firewall;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Node;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.Readiness;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -75,22 +76,43 @@ public final class FirewallEngine implements Engine {
 
   @Override
   public List<Finding> check(Cluster cluster) {
-    return cluster.firewall().stream()
-        .flatMap(
-            firewall ->
-                Stream.concat(
-                    cluster.nodes().values().stream()
-                        .filter(node -> node.addresses().isEmpty())
-                        .map(FirewallEngine::unknown),
-                    cluster.layers().values().stream()
-                        .flatMap(
-                            layer ->
-                                layer instanceof Layer.Service service
-                                    ? service.port().stream()
-                                    : Stream.empty())
-                        .filter(firewall::isOnlyInRestrictedRanges)
-                        .map(FirewallEngine::staysOpen)))
-        .toList();
+    return cluster.firewall().stream().flatMap(firewall -> check(firewall, cluster)).toList();
+  }
+
+  private static Stream<Finding> check(Firewall firewall, Cluster cluster) {
+    List<Layer.Service> services =
+        cluster.layers().values().stream()
+            .filter(Layer.Service.class::isInstance)
+            .map(Layer.Service.class::cast)
+            .toList();
+    return Stream.of(
+            cluster.nodes().values().stream()
+                .filter(node -> node.addresses().isEmpty())
+                .map(FirewallEngine::unknown),
+            services.stream()
+                .flatMap(service -> service.port().stream())
+                .filter(firewall::isOnlyInRestrictedRanges)
+                .map(FirewallEngine::staysOpen),
+            services.stream()
+                .filter(service -> firewall.open().isEmpty() && hasUnknownPort(service, cluster))
+                .map(FirewallEngine::staysClosed))
+        .flatMap(findings -> findings);
+  }
+
+  /** A floating IP shows that the service has clients on other machines. */
+  private static boolean hasUnknownPort(Layer.Service service, Cluster cluster) {
+    return service.ready().flatMap(Readiness::endpoint).isEmpty()
+        && Stream.concat(cluster.lowerLayers(service).stream(), cluster.above(service).stream())
+            .anyMatch(Layer.Address.class::isInstance);
+  }
+
+  private static Finding staysClosed(Layer.Service service) {
+    return Finding.warning(Code.FW_SERVICE_CLOSED)
+        .at(Location.of(service.name()))
+        .saw("no port in its 'ready', and none in 'firewall'", "the port that its clients use")
+        .because(
+            "The firewall drops the connections to its floating IP.",
+            "Name the port, as in 'ready: 3306' or 'firewall: [3306]'.");
   }
 
   private static Finding staysOpen(int port) {

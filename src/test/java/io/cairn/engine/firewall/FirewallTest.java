@@ -118,6 +118,33 @@ class FirewallTest {
   }
 
   @Test
+  void aServiceWithoutAPortGetsAWarning() {
+    String layers =
+        """
+        cluster: test
+        firewall: @
+        nodes:
+          n1: { ssh: root@10.1.0.5 }
+        networks:
+          lan: { subnet: 10.1.0.0/24, interface: eth0 }
+        layers:
+          data: { type: ext4, over: /dev/disk/by-id/virtio-a, mount: /var/lib/mysql }
+          ip:   { type: vip, over: data, network: lan, address: 10.1.0.30/24 }
+          db:   { type: service, over: [data, ip], unit: mariadb, ready: mariadb-admin ping }
+        """;
+
+    assertThat(
+            new FirewallEngine()
+                .check(Stack.file(layers.replace(": @", ": true")).context().cluster()))
+        .extracting(Finding::code)
+        .containsExactly("FW-04");
+    assertThat(
+            new FirewallEngine()
+                .check(Stack.file(layers.replace(": @", ": [3306]")).context().cluster()))
+        .isEmpty();
+  }
+
+  @Test
   void onlyRedirectedConnectionsReachHaproxy() throws IOException {
     assertThat(run("true", "nft -f balance-ip.nft; client 10.1.0.31:80; client 10.1.0.11:28248"))
         .isEqualTo("28248\nclosed\n");
