@@ -62,6 +62,7 @@ final class MessagesPage {
           Map.entry("NODE", "nodes"),
           Map.entry("RAID", "RAID arrays"),
           Map.entry("SERVICE", "services"),
+          Map.entry("EXPORT", "NFS, SMB and iSCSI exports"),
           Map.entry("SNAP", "scheduled snapshots"));
 
   private static final Pattern PAGE = Pattern.compile("docs/([\\w-]+\\.md), \"([^\"]+)\"");

@@ -112,7 +112,7 @@ record ExportStates(ExportServer server, Context context) {
           Finding.warning(Code.EXPORT_NO_SECRET)
               .at(Location.on(node, login.export().name()))
               .saw("the " + login.words() + " is not set", "")
-              .because("The server refuses the login.", login.command()));
+              .because("The server refuses the login.", "Set it: " + login.command()));
     }
     return login
         .sourceFor(node, context)
