@@ -53,6 +53,11 @@
       <artifactId>jspecify</artifactId>
       <version>1.0.0</version>
     </dependency>
+    <dependency>
+      <groupId>io.prometheus</groupId>
+      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+      <version>1.10.0</version>
+    </dependency>
     <!-- the layout of `diagram` (docs/decisions/0011); last, so that no other command opens these files -->
     <dependency>
       <groupId>org.eclipse.elk</groupId>

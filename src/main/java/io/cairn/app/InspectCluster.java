@@ -16,10 +16,12 @@ import io.cairn.plan.Selection;
 import io.cairn.survey.Recording;
 import io.cairn.view.explain.Explanation;
 import io.cairn.view.status.LiveState;
+import io.cairn.view.status.Metrics;
 import io.cairn.view.status.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 
 /** {@code cairn status}, {@code survey}, and the live diagram and explanation; all read-only. */
 public record InspectCluster(Invocation invocation, SelectedNames names) {
@@ -33,6 +35,19 @@ public record InspectCluster(Invocation invocation, SelectedNames names) {
 
   /** The current status, without progress output: a monitoring plugin prints only one line. */
   public Status silentStatus() {
+    try (Watch watch = silentWatch()) {
+      return watch.status();
+    }
+  }
+
+  /** The whole cluster's metrics, in Prometheus' text format. */
+  public String metrics() {
+    try (Watch watch = silentWatch()) {
+      return Metrics.of(watch.session().connection().glance(), Instant.now());
+    }
+  }
+
+  private Watch silentWatch() {
     ClusterFile file =
         switch (invocation.source().parsed()) {
           case ParseResult.Parsed(var parsed) -> parsed;
@@ -41,9 +56,7 @@ public record InspectCluster(Invocation invocation, SelectedNames names) {
                   "%1$s cannot be used; 'cairn check %1$s' says why"
                       .formatted(invocation.source().path()));
         };
-    try (Watch watch = watch(file)) {
-      return watch.status();
-    }
+    return watch(file);
   }
 
   /** Open connections for repeated surveys. */

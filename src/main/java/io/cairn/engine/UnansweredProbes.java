@@ -86,6 +86,15 @@ public record UnansweredProbes(Context context) {
         .toList();
   }
 
+  /** The engine's figures, except those of nodes where one of its replies is missing. */
+  public List<Measured.Measurement> measurements(Engine engine) {
+    return engine instanceof Measured measured
+        ? measured.measurements(context).stream()
+            .filter(figure -> missing(engine, figure.node()).isEmpty())
+            .toList()
+        : List.of();
+  }
+
   private LayerState known(LayerState state, Engine engine) {
     Optional<String> probe = missing(engine, state.node(), state.layer());
     if (probe.isPresent()) {

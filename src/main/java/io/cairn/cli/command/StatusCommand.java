@@ -1,6 +1,7 @@
 package io.cairn.cli.command;
 
 import io.cairn.app.InspectCluster;
+import io.cairn.app.file.SelectedNames;
 import io.cairn.app.port.UserException;
 import io.cairn.cli.option.ClusterOptions;
 import io.cairn.cli.option.SelectionOptions;
@@ -36,7 +37,8 @@ import picocli.CommandLine.Option;
       "  cairn status --target mysql     the container mysql, and the layers below it",
       "  cairn status --json --watch     one line of JSON for each survey",
       "  cairn status --exit-code        0 if healthy, else 2; 1 if no node answers",
-      "  cairn status --monitoring       one line for Nagios, Icinga or Checkmk"
+      "  cairn status --monitoring       one line for Nagios, Icinga or Checkmk",
+      "  cairn status --prometheus       metrics for Prometheus"
     })
 public final class StatusCommand implements Callable<Integer> {
   private static final String MONITORING = "--monitoring";
@@ -68,6 +70,11 @@ public final class StatusCommand implements Callable<Integer> {
           "one line with performance data, and the exit code of a Nagios, Icinga or Checkmk plugin")
   private boolean monitoring;
 
+  @Option(
+      names = "--prometheus",
+      description = "the whole cluster as Prometheus metrics, for the textfile collector")
+  private boolean prometheus;
+
   @Override
   public Integer call() throws InterruptedException {
     if (interval < 1) {
@@ -77,12 +84,21 @@ public final class StatusCommand implements Callable<Integer> {
       throw new UserException(
           "--monitoring prints one line: leave out --watch, --json and --exit-code.");
     }
+    if (prometheus
+        && (watch || json || exitCode || monitoring || !part.names().equals(SelectedNames.ALL))) {
+      throw new UserException(
+          "--prometheus prints the whole cluster once: leave out the other options of status.");
+    }
     if (exitCode && watch) {
       throw new UserException("--watch has no end, and so no exit code: leave one of them out.");
     }
     InspectCluster inspect = new InspectCluster(cluster.invocation(), part.names());
     if (watch) {
       watch(inspect);
+      return ExitCode.OK;
+    }
+    if (prometheus) {
+      System.out.print(inspect.metrics());
       return ExitCode.OK;
     }
     if (monitoring) {

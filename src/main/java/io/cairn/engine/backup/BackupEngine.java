@@ -3,6 +3,7 @@ package io.cairn.engine.backup;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
 import io.cairn.engine.Engine;
+import io.cairn.engine.Measured;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Step;
@@ -12,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The engine for backups; it owns no layer. Findings: {@code BACKUP-xx}. */
-public final class BackupEngine implements Engine {
+public final class BackupEngine implements Engine, Measured {
   @Override
   public String name() {
     return "backup";
@@ -48,6 +49,15 @@ public final class BackupEngine implements Engine {
         .cluster()
         .backup()
         .map(backup -> new BackupPlanner(context, backup).steps())
+        .orElse(List.of());
+  }
+
+  @Override
+  public List<Measurement> measurements(Context context) {
+    return context
+        .cluster()
+        .backup()
+        .map(backup -> new BackupRules(context, backup).measurements())
         .orElse(List.of());
   }
 

@@ -5,6 +5,8 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.engine.Health;
+import io.cairn.engine.Measured;
+import io.cairn.engine.Measured.Measurement;
 import io.cairn.engine.NodeState;
 import io.cairn.graph.Backup;
 import io.cairn.graph.Cluster;
@@ -100,6 +102,28 @@ record BackupRules(Context context, Backup backup) {
       }
     }
     return states;
+  }
+
+  /** The times of {@link #states} as figures. */
+  List<Measurement> measurements() {
+    List<Measurement> figures = new ArrayList<>();
+    for (NodeName node : context.cluster().nodes().keySet()) {
+      for (BackupItem item :
+          context.facts(node).isPresent() ? usedOn(node) : List.<BackupItem>of()) {
+        figures.add(measure(Measured.Kind.LAST_BACKUP, item, node, BackupFacts::last));
+        figures.add(measure(Measured.Kind.LAST_RESTORE_TEST, item, node, BackupFacts::proven));
+      }
+    }
+    return figures;
+  }
+
+  private Measurement measure(
+      Measured.Kind kind,
+      BackupItem item,
+      NodeName node,
+      BiFunction<BackupFacts, LayerName, Optional<Instant>> when) {
+    long seconds = latest(item, node, when).orElse(Instant.EPOCH).getEpochSecond();
+    return new Measurement(kind, node, Optional.of(item.name()), seconds);
   }
 
   private String inWords(BackupItem item, NodeName node) {

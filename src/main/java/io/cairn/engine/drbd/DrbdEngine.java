@@ -8,6 +8,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.DiskState;
 import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerState;
+import io.cairn.engine.Measured;
 import io.cairn.engine.NodeLifecycle;
 import io.cairn.engine.PendingInsertion;
 import io.cairn.engine.Requirements;
@@ -47,7 +48,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** The engine for DRBD: block devices replicated between nodes. */
-public final class DrbdEngine implements Activatable, BlockProvider, BlockConsumer, NodeLifecycle {
+public final class DrbdEngine
+    implements Activatable, BlockProvider, BlockConsumer, NodeLifecycle, Measured {
   @Override
   public String name() {
     return "drbd";
@@ -222,6 +224,11 @@ public final class DrbdEngine implements Activatable, BlockProvider, BlockConsum
   @Override
   public List<LayerState> states(Context context) {
     return views(context).stream().flatMap(view -> DrbdStates.of(view, context)).toList();
+  }
+
+  @Override
+  public List<Measurement> measurements(Context context) {
+    return views(context).stream().flatMap(view -> DrbdStates.outOfSync(view, context)).toList();
   }
 
   @Override

@@ -8,6 +8,8 @@ import io.cairn.engine.Context;
 import io.cairn.engine.DiskState;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
+import io.cairn.engine.Measured;
+import io.cairn.engine.Measured.Measurement;
 import io.cairn.engine.drbd.check.DrbdRules;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.ProcDrbd;
@@ -36,6 +38,24 @@ final class DrbdStates {
                     .map(on -> state(view, on, about(findings, node, view)))
                     .or(() -> idle(view, node))
                     .orElseGet(() -> unknown(view, node)));
+  }
+
+  static Stream<Measurement> outOfSync(ResourceView view, Context context) {
+    return context.cluster().nodesOf(view.declared()).stream()
+        .flatMap(
+            node ->
+                view
+                    .on(node)
+                    .flatMap(ResourceView.OnNode::minor)
+                    .flatMap(ProcDrbd.Minor::outOfSync)
+                    .map(
+                        size ->
+                            new Measurement(
+                                Measured.Kind.OUT_OF_SYNC,
+                                node,
+                                Optional.of(view.name()),
+                                size.bytes()))
+                    .stream());
   }
 
   /** The state on the idle node of a pair, where the stacked resource comes up only on takeover. */

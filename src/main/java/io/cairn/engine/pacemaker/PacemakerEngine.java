@@ -2,6 +2,7 @@ package io.cairn.engine.pacemaker;
 
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
+import io.cairn.engine.Measured;
 import io.cairn.engine.NodeLifecycle;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.fact.Probe;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The engine for automatic failover; owns no layer. Findings: {@code HA-xx}. */
-public final class PacemakerEngine implements NodeLifecycle {
+public final class PacemakerEngine implements NodeLifecycle, Measured {
   private static final int FIRST_PORT = 5405;
   private static final int LOCKS_PORT = 21_064;
 
@@ -101,6 +102,23 @@ public final class PacemakerEngine implements NodeLifecycle {
               return List.copyOf(openings);
             })
         .orElse(List.of());
+  }
+
+  @Override
+  public List<Measurement> measurements(Context context) {
+    return PacemakerOperations.members(context.cluster()).stream()
+        .flatMap(
+            node ->
+                PacemakerOperations.seen(node, context)
+                    .map(
+                        seen ->
+                            new Measurement(
+                                Kind.QUORUM,
+                                node,
+                                Optional.empty(),
+                                seen.isUp() && seen.hasQuorum() ? 1 : 0))
+                    .stream())
+        .toList();
   }
 
   @Override
