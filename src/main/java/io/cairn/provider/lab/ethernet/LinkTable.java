@@ -1,6 +1,7 @@
 package io.cairn.provider.lab.ethernet;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,10 +12,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The faults of the links between nodes; a pair that is not listed has a perfect link. */
 public final class LinkTable {
-  /** Two nodes, in no order. */
+  /** Two nodes, in no order; or one, for frames between the members of its bond. */
   private record Pair(Set<String> nodes) {
     static Pair of(String one, String other) {
-      return new Pair(Set.copyOf(new TreeSet<>(Set.of(one, other))));
+      return new Pair(Set.copyOf(List.of(one, other)));
     }
 
     @Override

@@ -64,7 +64,10 @@ final class LabSwitchTest {
   }
 
   private Cable plugIn(String node, String network) throws IOException {
-    Path socket = folder.resolve(node + network);
+    return plugIn(node, network, folder.resolve(node + network));
+  }
+
+  private Cable plugIn(String node, String network, Path socket) throws IOException {
     SwitchPort port = labSwitch.open(socket, node, network);
     SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
     Cable cable =
@@ -97,6 +100,16 @@ final class LabSwitchTest {
     assertThat(listener.receive())
         .as("what went to address 1 or to lan did not come here")
         .isEqualTo(13);
+  }
+
+  @Test
+  void floodsToBothMembersOfABond() throws IOException {
+    Cable active = plugIn("n1", "lan");
+    Cable backup = plugIn("n1", "lan", folder.resolve("backup"));
+    Cable peer = plugIn("n2", "lan");
+    active.send(ALL, 1, 10);
+    assertThat(backup.receive()).isEqualTo(10);
+    assertThat(peer.receive()).isEqualTo(10);
   }
 
   @Test
