@@ -66,6 +66,7 @@ public enum ProblemCode implements MessageCode {
   ADDRESS_ALONE("FILE-49", MEANING, "Address without a network"),
   NICS_OF_OTHERS("FILE-110", MEANING, "Interfaces do not match the network's nodes"),
   NOT_IN_NETWORK("FILE-111", MEANING, "Node needs a network that it does not have"),
+  // FILE-112 is retired, and must not be reused
   MTU_OF_SHARED_NIC("FILE-113", MEANING, "MTU on a NIC that two networks share"),
   BOND_MEMBER_IN_USE("FILE-130", MEANING, "Bond member has another use"),
   BOND_TWICE("FILE-131", MEANING, "Bond is declared twice"),

@@ -44,6 +44,13 @@ final class MessagesPage {
       |---|---|---|---|
       """;
 
+  /** A test fails if a catalogue has one of these codes again. */
+  static final String RETIRED =
+      """
+
+      FILE-112 (stacked resource on NICs with different names) is retired: Cairn accepts such files. The code is not reused.
+      """;
+
   private static final Map<String, String> GROUPS =
       Map.ofEntries(
           Map.entry("ADDRESS", "floating IPs"),
@@ -75,6 +82,7 @@ final class MessagesPage {
     for (ProblemCode code : ProblemCode.values()) {
       page.append(row(code, examples));
     }
+    page.append(RETIRED);
     Map<String, List<PossibleFinding>> findings =
         PossibleFinding.all().stream()
             .collect(

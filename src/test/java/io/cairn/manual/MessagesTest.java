@@ -35,6 +35,7 @@ class MessagesTest {
             .map((MatchResult entry) -> entry.group(1))
             .collect(Collectors.toCollection(TreeSet::new));
     assertThat(told).isEqualTo(codes);
+    assertThat(MessagesPage.RETIRED.split("\\s")).doesNotContainAnyElementsOf(codes);
     assertThat(MessagesPage.text()).doesNotContain(": null\n");
   }
 }
