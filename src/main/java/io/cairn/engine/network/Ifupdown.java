@@ -90,12 +90,12 @@ record Ifupdown(SequencedMap<String, String> files) implements Configuration {
 
   @Override
   public String after(NodeChange change) {
-    return IfupdownCommands.after(change);
+    return IfupdownCommands.after(change, this);
   }
 
   @Override
   public String takeDown(NodeChange change) {
-    return IfupdownCommands.takeDown(change);
+    return IfupdownCommands.takeDown(change, this);
   }
 
   @Override
@@ -132,6 +132,14 @@ record Ifupdown(SequencedMap<String, String> files) implements Configuration {
   /** The stanzas of that interface, in their order. */
   List<Stanza> ifaces(String name) {
     return read().stream().flatMap(file -> ifaces(file, name).stream()).toList();
+  }
+
+  /**
+   * Whether ifup starts a DHCP client for that interface (interfaces(5), methods dhcp and auto).
+   */
+  boolean usesDhcp(String name) {
+    return ifaces(name).stream()
+        .anyMatch(stanza -> stanza.method().equals("dhcp") || stanza.options().contains("dhcp 1"));
   }
 
   private static List<Stanza> ifaces(InterfacesFile file, String name) {

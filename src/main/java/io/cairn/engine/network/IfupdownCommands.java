@@ -24,13 +24,32 @@ final class IfupdownCommands {
     return lines(change.down().stream().map(name -> "ifdown --force " + name + " || true"));
   }
 
-  static String after(NodeChange change) {
-    return lines(change.up().stream().map(name -> ifup(name) + "\ngoes_on"));
+  static String after(NodeChange change, Ifupdown config) {
+    return lines(
+        change.up().stream()
+            .map(name -> (config.usesDhcp(name) ? inScope(name) : ifup(name)) + "\ngoes_on"));
   }
 
-  static String takeDown(NodeChange change) {
+  // When the change's unit ends, systemd kills its processes (systemd.kill(5)). Without its DHCP
+  // client the node would lose the address when the lease expires, long after the confirmation.
+  private static String inScope(String name) {
+    return "%s\nsystemd-run --quiet --collect --scope --unit=%s %s"
+        .formatted(stopScope(name), scope(name), ifup(name));
+  }
+
+  private static String stopScope(String name) {
+    return "systemctl stop -- " + scope(name) + " 2> /dev/null || true";
+  }
+
+  private static String scope(String name) {
+    return "cairn-ifup-" + name + ".scope";
+  }
+
+  static String takeDown(NodeChange change, Ifupdown config) {
     return lines(
         Stream.of(
+                // an ifup that still waits for its lease holds the lock that ifdown needs
+                change.up().stream().filter(config::usesDhcp).map(name -> "  " + stopScope(name)),
                 change.up().reversed().stream().map(name -> "  ifdown --force " + name),
                 change.up().stream()
                     .map(name -> "  ip link set dev " + name + " nomaster 2> /dev/null"),

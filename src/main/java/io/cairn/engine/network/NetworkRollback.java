@@ -61,6 +61,8 @@ final class NetworkRollback {
 
         [Service]
         Type=oneshot
+        # a DHCP client that ifup starts must outlive this unit
+        KillMode=process
         ExecStart=/bin/sh %s
 
         [Install]
