@@ -54,6 +54,11 @@ sealed interface Configuration permits Ifupdown, Netplan, Networkd {
    */
   String after(NodeChange change);
 
+  /** Shell that runs after files were written or restored for {@link Adjustment}s alone. */
+  default String afterAdjustments() {
+    return ":";
+  }
+
   /** Rollback shell that runs before the former files are restored. */
   String takeDown(NodeChange change);
 

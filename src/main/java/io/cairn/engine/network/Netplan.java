@@ -247,6 +247,12 @@ record Netplan(SequencedMap<String, String> files) implements Configuration {
     return "netplan generate\ngoes_on\n" + NetworkdCommands.after(change);
   }
 
+  // a restart of systemd-networkd would otherwise apply the files that were generated earlier
+  @Override
+  public String afterAdjustments() {
+    return "netplan generate";
+  }
+
   @Override
   public String takeDown(NodeChange change) {
     return "  :";

@@ -48,7 +48,7 @@ record NetplanLinkFiles(Netplan config) implements LinkFiles {
   public Configuration withBond(DesiredNetwork wanted, Link bond, List<Link> members) {
     Entries sections = Entries.NONE;
     for (Link member : members) {
-      sections = sections.joined(definition(member, OPTIONAL));
+      sections = sections.joined(definition(member, member(wanted, member)));
     }
     Entries settings =
         lower(wanted)
@@ -76,9 +76,23 @@ record NetplanLinkFiles(Netplan config) implements LinkFiles {
     return config.with(path(vlan), NetplanText.text("", below.joined(definition(vlan, settings))));
   }
 
+  /**
+   * The settings of a member. The bond passes its MTU on, but systemd-networkd would then set the
+   * member's own, such as the 1500 that cloud-init writes.
+   */
+  private Entries member(DesiredNetwork wanted, Link member) {
+    boolean hasMtu =
+        config.definitionsOf(member).stream()
+            .anyMatch(one -> one.entries().text("mtu").isPresent());
+    return hasMtu ? withMtu(OPTIONAL, wanted) : OPTIONAL;
+  }
+
   /** The settings of a NIC or bond, which must be configured even without a carrier. */
   private static Entries lower(DesiredNetwork wanted) {
-    Entries settings = OPTIONAL.with("ignore-carrier", NetplanText.YES);
+    return withMtu(OPTIONAL.with("ignore-carrier", NetplanText.YES), wanted);
+  }
+
+  private static Entries withMtu(Entries settings, DesiredNetwork wanted) {
     return wanted
         .nicMtu()
         .map(mtu -> settings.with("mtu", Text.of(mtu.toString())))

@@ -129,9 +129,9 @@ record NodeChange(
         Stream.concat(adjustments().map(Adjustment::apply), configuration.before(this).lines()));
   }
 
-  // after adjustments alone the tool is not called: the interfaces already match the new files
+  // after adjustments alone nothing is reconfigured: the interfaces already match the new files
   private String after() {
-    return up.isEmpty() ? "" : configuration.after(this);
+    return up.isEmpty() ? configuration.afterAdjustments() : configuration.after(this);
   }
 
   /** Rollback shell that runs before the former files are restored. */
@@ -144,7 +144,7 @@ record NodeChange(
 
   /** Rollback shell that runs after the former files are restored. */
   String bringBack() {
-    return up.isEmpty() ? ":" : configuration.bringBack(this);
+    return up.isEmpty() ? configuration.afterAdjustments() : configuration.bringBack(this);
   }
 
   private static String lines(Stream<String> lines) {
