@@ -238,7 +238,7 @@ public enum Code implements MessageCode {
   NET_UNREADABLE("NET-09", "Network state could not be read"),
   NET_SERVICE_FAILED("NET-10", "Network service failed"),
   NET_BRIDGE_FILTERED("NET-11", "Firewall blocks container traffic"),
-  NET_BOND_DEGRADED("NET-12", "Bond has lost a member"),
+  NET_BOND_DEGRADED("NET-12", "Bond is degraded"),
   NET_CANNOT_LINK("NET-13", "Bond or VLAN cannot be configured"),
   NET_BOND_DIFFERS("NET-14", "Running bond differs from the cluster file"),
 

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * DRBD over a VLAN on a bond that also takes over the SSH address. node2 has ifupdown. node1 has
- * netplan, or with {@code -Dcairn.networkd=alone} only systemd-networkd.
+ * netplan, or with {@code -Dcairn.networkd=alone} only systemd-networkd. With {@code
+ * -Dcairn.dhcp=true} node2 has its address from a stand-in for a DHCP client.
  */
 @Tag("lab")
 @Tag("network")
@@ -34,6 +35,27 @@ class BondLabTest {
       """
       systemd-run --quiet sh -c 'until [ -e /var/lib/cairn/network/armed ]; do sleep 0.1; done
         echo 10.6.0.99 >> /var/lib/cairn/network/answered'""";
+
+  private static final boolean DHCP = Boolean.getBoolean("cairn.dhcp");
+
+  /**
+   * The lab has no DHCP server. Like dhclient, this stays in the background until it is released.
+   */
+  private static final String USE_DHCP =
+      """
+      set -e
+      cat > /usr/sbin/dhclient <<'END'
+      #!/bin/sh
+      for nic; do :; done
+      case " $* " in *' -r '*) kill "$(cat "/run/dhclient.$nic.pid")"; exec ip -4 address flush dev "$nic" ;; esac
+      ip link set dev "$nic" up && ip address add 10.6.0.6/24 dev "$nic" && ip route add default via 10.6.0.1 || exit 1
+      setsid sleep infinity > /dev/null 2>&1 < /dev/null &
+      echo $! > "/run/dhclient.$nic.pid"
+      END
+      chmod +x /usr/sbin/dhclient
+      ifdown eno1
+      sed -i '/address\\|gateway/d; s/static/dhcp/' /etc/network/interfaces
+      ifup eno1""";
 
   private static final String STATE =
       """
@@ -58,9 +80,21 @@ class BondLabTest {
         .exits(0);
     program.on("node1", START_NETWORKD).exits(0);
 
-    rollsBack(program, "node1");
-    rollsBack(program, "node2");
+    if (DHCP) {
+      program.on("node2", USE_DHCP).exits(0);
+    }
+
+    rollsBack(program, "node1", SILENT_PEER, "10.6.0.99 does not answer any more");
+    // eno2 has a carrier and reaches nobody, as on a wrong switch port
+    rollsBack(
+        program,
+        "node2",
+        "tc qdisc add dev eno2 root blackhole",
+        "trunk does not work over its member eno2");
+    program.on("node2", "tc qdisc delete dev eno2 root").exits(0);
+    keepsItsDhcpClient(program, "eno1");
     program.cairn("apply", "--yes", "--lab").exits(0);
+    keepsItsDhcpClient(program, "trunk");
     program.cairn("plan", "--lab").exits(0);
 
     changesTheMtuInPlace(program);
@@ -77,15 +111,20 @@ class BondLabTest {
   }
 
   /** The rollback is started by hand, which saves the 90 seconds of its timer. */
-  private static void rollsBack(Program program, String node) {
+  private static void rollsBack(Program program, String node, String fault, String message) {
     String before = program.on(node, STATE).exits(0).text();
-    program.on(node, SILENT_PEER).exits(0);
+    program.on(node, fault).exits(0);
 
-    assertThat(program.cairn("apply", "--yes", "--lab").exits(1).text())
-        .contains("10.6.0.99 does not answer any more");
+    assertThat(program.cairn("apply", "--yes", "--lab").exits(1).text()).contains(message);
     program.on(node, "systemctl start cairn-network-undo.service").exits(0);
 
     assertThat(program.on(node, STATE).exits(0).text()).isEqualTo(before);
+  }
+
+  private static void keepsItsDhcpClient(Program program, String name) {
+    if (DHCP) {
+      program.on("node2", "kill -0 $(cat /run/dhclient." + name + ".pid)").exits(0);
+    }
   }
 
   private static void changesTheMtuInPlace(Program program) throws IOException {
@@ -95,6 +134,12 @@ class BondLabTest {
     assertThat(program.cairn("apply", "--yes", "--lab").exits(0).text())
         .doesNotContain("floating IP");
     program.on("node2", "ping -c 1 -w 10 10.6.0.30").exits(0);
+    // the file that systemd-networkd reads when it is restarted
+    program
+        .on(
+            "node1",
+            "grep -x MTUBytes=9000 $(sed -n 's/^NETWORK_FILE=//p' /run/systemd/netif/links/$(cat /sys/class/net/bond0.20/ifindex))")
+        .exits(0);
   }
 
   private static void losesMembers(Program program) {

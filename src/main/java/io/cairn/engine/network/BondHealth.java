@@ -15,12 +15,12 @@ import java.util.stream.Stream;
  * The members of a running bond, whoever created it.
  *
  * @param working the members that can carry traffic
- * @param lost the others, each with its reason, as in {@code eno2 has no link}
+ * @param faults the reasons why it is not redundant, as in {@code eno2 has no link}
  */
-record BondHealth(String bond, List<String> working, List<String> lost) {
+record BondHealth(String bond, List<String> working, List<String> faults) {
   BondHealth {
     working = List.copyOf(working);
-    lost = List.copyOf(lost);
+    faults = List.copyOf(faults);
   }
 
   /** The bond below that network; empty if there is none. */
@@ -30,7 +30,7 @@ record BondHealth(String bond, List<String> working, List<String> lost) {
 
   private static BondHealth of(Link bond, List<String> declared, NetworkFacts facts) {
     List<String> working = new ArrayList<>();
-    List<String> lost = new ArrayList<>();
+    List<String> faults = new ArrayList<>();
     Stream.concat(declared.stream(), facts.ports(bond.name()).stream().map(Link::name))
         .distinct()
         .forEach(
@@ -39,8 +39,17 @@ record BondHealth(String bond, List<String> working, List<String> lost) {
                     .link(name)
                     .map(member -> fault(member, bond))
                     .orElse(Optional.of("does not exist"))
-                    .ifPresentOrElse(why -> lost.add(name + " " + why), () -> working.add(name)));
-    return new BondHealth(bond.name(), working, lost);
+                    .ifPresentOrElse(why -> faults.add(name + " " + why), () -> working.add(name)));
+    // Such a member still works if the switch treats its port as a single link (Linux, bond_3ad.c,
+    // ad_agg_selection_logic).
+    working.stream()
+        .filter(name -> facts.link(name).orElseThrow().bonding().lacksPartner())
+        .forEach(name -> faults.add(name + " has no LACP partner"));
+    // bonding.rst, "Bonding Driver Options": without miimon or arp_interval it never fails over
+    if (bond.bonding().monitorMillis() == 0) {
+      faults.add("no link monitor (miimon) is set");
+    }
+    return new BondHealth(bond.name(), working, faults);
   }
 
   // only the active aggregator carries traffic (Linux, Documentation/networking/bonding.rst,
@@ -52,16 +61,19 @@ record BondHealth(String bond, List<String> working, List<String> lost) {
     if (!member.bonding().hasLink()) {
       return Optional.of("has no link");
     }
+    if (member.mtu() < bond.mtu()) {
+      return Optional.of("has only MTU " + member.mtu());
+    }
     return Optional.of("is not in the active LACP aggregator")
         .filter(_ -> member.bonding().aggregator() != bond.bonding().aggregator());
   }
 
-  /** One warning for each bond of these networks that has lost a member. */
+  /** One warning for each bond of these networks that has a fault. */
   static List<Finding> findings(NodeName node, List<DesiredNetwork> wanted, NetworkFacts facts) {
     Map<String, Finding> byBond = new LinkedHashMap<>();
     for (DesiredNetwork one : wanted) {
       of(one, facts)
-          .filter(health -> !health.lost().isEmpty())
+          .filter(health -> !health.faults().isEmpty())
           .ifPresent(
               health ->
                   byBond.putIfAbsent(
@@ -73,9 +85,10 @@ record BondHealth(String bond, List<String> working, List<String> lost) {
   private Finding finding(Location location) {
     return Finding.warning(Code.NET_BOND_DEGRADED)
         .at(location)
-        .saw(bond + ": " + String.join(", ", lost), "a link on every member")
+        .saw(bond + ": " + String.join(", ", faults), "a monitored, working link on every member")
         .because(
             "The node loses this network when the bond has no working member left.",
-            "Check the member's NIC, cable and switch port:\n  cat /proc/net/bonding/" + bond);
+            "Check the bond's settings, and each member's NIC, cable and switch port:\n  cat /proc/net/bonding/"
+                + bond);
   }
 }

@@ -82,37 +82,52 @@ final class FactsReader {
             .ifPresent(addresses::add);
       }
     }
-    boolean up = false;
-    for (JsonNode flag : json.path("flags")) {
-      up = up || flag.asText().equals("UP");
-    }
     return new Link(
         json.path("ifname").asText(),
         json.path("ifindex").asInt(),
         json.path("linkinfo").path("info_kind").asText(),
         Optional.of(json.path("master").asText()).filter(name -> !name.isEmpty()),
         Optional.of(json.path("link").asText()).filter(name -> !name.isEmpty()),
-        up ? Link.State.UP : Link.State.DOWN,
+        hasFlag(json, "UP") ? Link.State.UP : Link.State.DOWN,
         json.path("address").asText(),
         // printed only if it differs (iproute2, ip/ipaddress.c, IFLA_PERM_ADDRESS)
         json.path("permaddr").asText(json.path("address").asText()),
         json.path("mtu").asInt(),
         addresses,
-        bonding(json.path("linkinfo")));
+        bonding(json));
   }
 
-  // the names of iproute2's ip/iplink_bond.c and ip/iplink_bond_slave.c
-  private static Link.Bonding bonding(JsonNode info) {
+  private static boolean hasFlag(JsonNode link, String wanted) {
+    for (JsonNode flag : link.path("flags")) {
+      if (flag.asText().equals(wanted)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  // the names of iproute2 6.15, ip/iplink_bond.c and ip/iplink_bond_slave.c
+  private static Link.Bonding bonding(JsonNode link) {
+    JsonNode info = link.path("linkinfo");
     if (info.path("info_kind").asText().equals("bond")) {
       JsonNode bond = info.path("info_data");
       return new Link.Bonding(
-          bond.path("mode").asText(), false, bond.path("ad_info").path("aggregator").asInt());
+          bond.path("mode").asText(),
+          Math.max(bond.path("miimon").asInt(), bond.path("arp_interval").asInt()),
+          false,
+          bond.path("ad_info").path("aggregator").asInt(),
+          0);
     }
     JsonNode member = info.path("info_slave_data");
     return new Link.Bonding(
         "",
-        member.path("mii_status").asText().equals("UP"),
-        member.path("ad_aggregator_id").asInt());
+        0,
+        // without a link monitor, mii_status stays UP
+        member.path("mii_status").asText().equals("UP")
+            && hasFlag(link, "UP")
+            && !hasFlag(link, "NO-CARRIER"),
+        member.path("ad_aggregator_id").asInt(),
+        member.path("ad_actor_oper_port_state").asInt());
   }
 
   private static List<NetworkFacts.Route> routes(JsonNode json) {

@@ -44,11 +44,21 @@ record Link(
    * The bonding driver's view of an interface.
    *
    * @param mode of a bond; otherwise empty
-   * @param hasLink whether the link monitor finds a member up
+   * @param monitorMillis the interval of a bond's MII or ARP monitor; 0 if it has neither
+   * @param hasLink whether a member has a carrier, and the link monitor finds it up
    * @param aggregator with 802.3ad, that of a member, or the active one of a bond; otherwise 0
+   * @param portState with 802.3ad, the LACP state bits of a member; otherwise 0
    */
-  record Bonding(String mode, boolean hasLink, int aggregator) {
-    static final Bonding NONE = new Bonding("", false, 0);
+  record Bonding(String mode, int monitorMillis, boolean hasLink, int aggregator, int portState) {
+    static final Bonding NONE = new Bonding("", 0, false, 0, 0);
+
+    // Linux, include/uapi/linux/if_bonding.h, LACP_STATE_DISTRIBUTING
+    private static final int DISTRIBUTING = 0x20;
+
+    /** Whether a member is in an aggregator, but its partner has not agreed to exchange traffic. */
+    boolean lacksPartner() {
+      return aggregator != 0 && (portState & DISTRIBUTING) == 0;
+    }
   }
 
   /** An interface that does not exist yet, or no longer. */

@@ -8,12 +8,14 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
+import io.cairn.graph.Bond;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
 import io.cairn.shell.Script;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,7 +59,11 @@ final class NetworkPlanner {
       }
       List<Step> steps = new ArrayList<>();
       steps.add(change(change, before));
-      steps.add(confirm(verdict.changes().stream().map(Decision.Change::wanted).toList(), before));
+      steps.add(
+          confirm(
+              verdict.changes().stream().map(Decision.Change::wanted).toList(),
+              change.made(),
+              before));
       if (!tooSlow.isEmpty()) {
         steps.add(FailedServices.start(node, tooSlow).needs(network).build());
       }
@@ -70,7 +76,7 @@ final class NetworkPlanner {
     if (verdict.facts().pending() == NetworkFacts.Pending.CONFIRMATION) {
       // interrupted between change and confirmation: this survey could log in, so the next login
       // will too
-      steps.add(confirm(verdict.wanted(), List.of()));
+      steps.add(confirm(verdict.wanted(), List.of(), List.of()));
     }
     if (verdict.configured().isPresent() && verdict.written().isPresent()) {
       List<ManagedFile> files =
@@ -231,7 +237,7 @@ final class NetworkPlanner {
         .text();
   }
 
-  private Step confirm(List<DesiredNetwork> wanted, List<NodeName> before) {
+  private Step confirm(List<DesiredNetwork> wanted, List<String> made, List<NodeName> before) {
     Step.Builder step =
         Step.node("network", "confirm", node)
             .mark(PlanSymbol.CHANGE)
@@ -250,6 +256,7 @@ final class NetworkPlanner {
       peers.guard(node, one, before).ifPresent(step::guard);
     }
     return step.guard(answersAgain())
+        .runs(made.stream().flatMap(name -> memberTest(name, wanted, before).stream()).toList())
         .runs(
             Command.exec("systemctl", "stop", "--", NetworkRollback.TIMER),
             Command.exec("rm", "--", NetworkRollback.ARMED),
@@ -263,6 +270,22 @@ final class NetworkPlanner {
         .needs(changed(), Condition.newConnection(node))
         .provides(Condition.node("network", node))
         .build();
+  }
+
+  /** The test of a new interface's backup members; empty unless it is an active-backup bond. */
+  private Optional<Command> memberTest(
+      String name, List<DesiredNetwork> wanted, List<NodeName> before) {
+    List<DesiredNetwork> onBond =
+        wanted.stream()
+            .filter(one -> one.nic().text().equals(name))
+            .filter(one -> one.bond().map(Bond::mode).equals(Optional.of(Bond.Mode.ACTIVE_BACKUP)))
+            .toList();
+    List<Guard> tests =
+        Stream.concat(
+                onBond.stream().flatMap(one -> peers.guard(node, one, before).stream()),
+                Stream.of(answersAgain()))
+            .toList();
+    return onBond.stream().findFirst().map(one -> BackupMembers.test(one, tests));
   }
 
   private static Guard isThere(DesiredNetwork wanted) {

@@ -28,7 +28,9 @@ final class NetworkStates {
               "network " + wanted.network(),
               health(decider),
               decider.fits()
-                  ? wanted.shown() + speed(wanted, verdict.facts()) + lost(wanted, verdict.facts())
+                  ? wanted.shown()
+                      + speed(wanted, verdict.facts())
+                      + faults(wanted, verdict.facts())
                   : NetworkRefusals.shown(verdict.facts(), wanted),
               findings));
     }
@@ -41,7 +43,7 @@ final class NetworkStates {
     if (!decider.isConnected() || bond.filter(one -> one.working().isEmpty()).isPresent()) {
       return Health.FAILED;
     }
-    if (!decider.fits() || bond.filter(one -> !one.lost().isEmpty()).isPresent()) {
+    if (!decider.fits() || bond.filter(one -> !one.faults().isEmpty()).isPresent()) {
       return Health.DEGRADED;
     }
     return switch (decider.facts().pending()) {
@@ -56,10 +58,10 @@ final class NetworkStates {
         .orElse("");
   }
 
-  private static String lost(DesiredNetwork wanted, NetworkFacts facts) {
+  private static String faults(DesiredNetwork wanted, NetworkFacts facts) {
     return BondHealth.of(wanted, facts).stream()
-        .flatMap(bond -> bond.lost().stream())
-        .map(member -> "; " + member)
+        .flatMap(bond -> bond.faults().stream())
+        .map(fault -> "; " + fault)
         .collect(Collectors.joining());
   }
 }

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
 import io.cairn.engine.Health;
+import io.cairn.engine.Stack;
 import io.cairn.engine.network.MtuTest.Tool;
 import io.cairn.engine.step.Effect;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,8 +125,8 @@ class BondAndVlanTest {
             """
             == the rollback, then the change
             ip link set dev eth2 nomaster
-            %sip link set dev eth2 down; ip link set dev eth2 master bond0
-            """
+            %1$s%1$sip link set dev eth2 down; ip link set dev eth2 master bond0
+            %1$s"""
                 .formatted(tool == Tool.NETPLAN ? "netplan generate\n" : ""));
   }
 
@@ -161,6 +164,72 @@ class BondAndVlanTest {
         .singleElement()
         .asString()
         .contains("NET-13", "eth1 has the address 10.9.0.1/24");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "no-carrier, '',          eth1 has no link,                 FAILED",
+    "'',         mtu=9000,    eth1 has only MTU 1500,           FAILED",
+    "'',         unmonitored, no link monitor (miimon) is set,  DEGRADED",
+    "lacp=77,    lacp=0,      eth1 has no LACP partner,         DEGRADED"
+  })
+  void aBondIsNotHealthyJustBecauseItsMembersAreUp(
+      String member, String bond, String fault, Health health) {
+    OneServer server =
+        bonded(Tool.IFUPDOWN, "eth1 :bond0 " + member, ADDRESSED + " " + bond)
+            .declared(LAN, "interface: bond0");
+
+    assertThat(server.findings()).singleElement().asString().contains("NET-12").endsWith(fault);
+    assertThat(server.health()).endsWith(health);
+  }
+
+  @Test
+  void aNegotiatedLacpBondIsHealthy() {
+    OneServer server =
+        bonded(Tool.IFUPDOWN, "eth1 :bond0 lacp=61", "eth2 :bond0 lacp=61", ADDRESSED + " lacp=0")
+            .declared(LAN, "interface: bond0");
+
+    assertThat(server.health()).containsOnly(Health.OK);
+  }
+
+  @Test
+  void onlyANewActiveBackupBondHasItsMembersTested() {
+    OneServer server = OneServer.installed(Tool.IFUPDOWN, LAN, BOND);
+
+    Golden.check(
+        "network/backup-members.sh",
+        server.plan().getLast().commands().getFirst().toShell() + "\n");
+    assertThat(server.declared(LAN, BOND.replace("]", "], mode: 802.3ad")).plan())
+        .extracting(step -> Stack.text(List.of(step)))
+        .noneMatch(text -> text.contains("active_slave"));
+    assertThat(Stack.text(bonded(Tool.IFUPDOWN, "eth1 :bond0", "eth2", ADDRESSED).plan()))
+        .doesNotContain("active_slave");
+  }
+
+  @Test
+  void theDhcpClientOfABondOutlivesTheChange() {
+    OneServer server =
+        OneServer.installed(Tool.IFUPDOWN, BOND.replace("eth2", "eth0"), "interface: eth2")
+            .with(Map.of(Ifupdown.MAIN, "auto eth0\niface eth0 inet dhcp\n"));
+
+    assertThat(Stack.text(server.plan()).lines().map(String::strip))
+        .containsSubsequence(
+            "systemctl stop -- cairn-ifup-bond0.scope 2> /dev/null || true",
+            "ifdown --force bond0",
+            "systemd-run --quiet --collect --scope --unit=cairn-ifup-bond0.scope ifup --force bond0",
+            "ifup --force eth2");
+  }
+
+  @Test
+  void theMtuOfABondOverridesThatOfAMemberInNetplan() {
+    OneServer server =
+        OneServer.installed(Tool.NETPLAN, LAN, BOND + JUMBO)
+            .with(
+                Map.of(
+                    "/etc/netplan/20-spare.yaml",
+                    "network:\n  ethernets:\n    eth2:\n      mtu: 1500\n"));
+
+    assertThat(server.shown()).contains("eth2:\n      optional: true\n      mtu: 9000\n");
   }
 
   @Test
