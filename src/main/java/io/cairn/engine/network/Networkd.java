@@ -139,9 +139,23 @@ record Networkd(SequencedMap<String, String> files, Map<String, String> applied)
   // see TOUCH
   @Override
   public boolean reconfigures(NodeChange change, Link device) {
-    boolean isTouched = change.files().isEmpty() && isOwn(applied.getOrDefault(device.name(), ""));
-    return (isTouched && !change.up().isEmpty())
-        || Configuration.super.reconfigures(change, device);
+    String path = applied.getOrDefault(device.name(), "");
+    boolean isReread = isOwn(path) && (change.files().isEmpty() || setsMtu(path));
+    return (isReread && !change.up().isEmpty()) || Configuration.super.reconfigures(change, device);
+  }
+
+  // An MTU that was changed in place left the file newer than networkd's copy, so the next reload
+  // applies it (systemd 257, networkd-network.c, network_reload). The facts do not tell whether
+  // that has happened.
+  private boolean setsMtu(String path) {
+    return files.entrySet().stream()
+        .filter(file -> file.getKey().startsWith(path))
+        .anyMatch(
+            file ->
+                NetworkdFile.parse(file.getValue())
+                    .values("Link", "MTUBytes")
+                    .findAny()
+                    .isPresent());
   }
 
   @Override

@@ -211,6 +211,19 @@ class MtuTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"'', SAFE", "MTUBytes=1500, DISRUPTIVE"})
+  void networkdMayRereadAFileWhoseMtuWasChangedInPlace(String setting, Effect effect) {
+    String own = Networkd.OWN + "lan-eth0.network";
+    Stack stack = installed(Tool.NETWORKD, declared("", "", FLOATING_IP));
+    NodeFactsBuilder node = stack.node("n1");
+    NetworkdNodes.links(node, "eth0", "eth0 10.1.0.5/24 10.1.0.30/24", "eth1");
+    files(node, Tool.NETWORKD, Map.of(own, "[Match]\nName=eth0\n[Link]\n" + setting + "\n"));
+    node.reply(NetworkProbes.MANAGERS, "networkd 2 configured\nnetworkd-file 2 " + own + "\n");
+
+    assertThat(plan(stack).getFirst().effect()).isEqualTo(effect);
+  }
+
+  @ParameterizedTest
   @CsvSource({"IFUPDOWN, SAFE", "NETWORKD, SAFE", "NETPLAN, DISRUPTIVE"})
   void onlyNetplanRemovesTheFloatingIpOfAnotherNic(Tool tool, Effect effect) {
     Stack stack = installed(tool, declared("", "", FLOATING_IP));
