@@ -80,9 +80,8 @@ class BondLabTest {
         .exits(0);
     program.on("node1", START_NETWORKD).exits(0);
 
-    if (DHCP) {
-      program.on("node2", USE_DHCP).exits(0);
-    }
+    // the first boot does not use ifup, whose default route differs by the flag onlink
+    program.on("node2", DHCP ? USE_DHCP : "ifdown eno1 && ifup eno1").exits(0);
 
     rollsBack(program, "node1", SILENT_PEER, "10.6.0.99 does not answer any more");
     // eno2 has a carrier and reaches nobody, as on a wrong switch port
