@@ -5,6 +5,8 @@ server=10.1.0.30 target=iqn.2003-01.org.linux-iscsi.exports:lun0
 disk=/dev/disk/by-path/ip-$server:3260-iscsi-$target-lun-0
 
 install() {
+  # open-iscsi would have the initramfs rebuilt, which takes minutes here
+  echo update_initramfs=no > /etc/initramfs-tools/update-initramfs.conf
   apt-get -q update
   apt-get -qy install --no-install-recommends nfs-common cifs-utils open-iscsi
   mkdir -p /mnt/nfs /mnt/smb /mnt/other

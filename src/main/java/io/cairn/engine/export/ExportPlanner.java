@@ -90,7 +90,8 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
     step.runs(files.stream().map(Command::put).toList())
         .runs(
             Command.script(server.run("configure")),
-            Command.exec("systemctl", "disable", "--quiet", "--no-reload", "--", server.unit()),
+            // slow with an init script beside the unit, as Samba has
+ Command.script("! systemctl is-enabled --quiet -- %1$s || systemctl disable --quiet --no-reload -- %1$s".formatted(server.unit())),
             UnitCommands.RELOAD);
   }
 

@@ -24,7 +24,8 @@ record SambaServer(ExportServer server) implements Protocol {
   }
 
   // smb.conf(5). The server's GUID is derived from its NetBIOS name, and with multichannel a client
-  // would also connect to the node's own addresses.
+  // would also connect to the node's own addresses. The guest account is never used, but must not
+  // be nobody: Samba would give nobody's files to the guest's SID, and deny the forced user access.
   @Override
   public List<ManagedFile> configuration() {
     String name = server.cluster().name().text().replace('.', '-');
@@ -38,6 +39,7 @@ record SambaServer(ExportServer server) implements Protocol {
         server multi channel support = no
         passdb backend = smbpasswd:/run/cairn/smbpasswd
         map to guest = never
+        guest account = daemon
         restrict anonymous = 2
         access based share enum = yes
         usershare max shares = 0
@@ -63,7 +65,7 @@ record SambaServer(ExportServer server) implements Protocol {
 
         [%s]
         path = %s
-        force user = %s
+        include = /run/cairn/smb-owner-%d-%d.conf
         valid users = %s
         read only = no
         sync always = yes
@@ -71,7 +73,8 @@ record SambaServer(ExportServer server) implements Protocol {
         .formatted(
             export.name(),
             directory.in(server.mount(export)),
-            owner.equals(Share.Owner.NOBODY) ? "nobody" : "smb-" + owner.uid() + "-" + owner.gid(),
+            owner.uid(),
+            owner.gid(),
             String.join(" ", share(export).users()));
   }
 

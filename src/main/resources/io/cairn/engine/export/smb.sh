@@ -4,13 +4,14 @@ conf=/etc/samba/cairn.conf
 
 add_account() { useradd --system --no-create-home --home-dir /nonexistent --shell /usr/sbin/nologin "$@"; }
 
-# 'force user' takes a name, and an existing account with that UID may have another name on each node.
-add_owner() {
+# 'force user' takes a name, and an account with that UID may have another name on each node.
+write_owner() {
   uid=${3%:*} gid=${3#*:}
-  if [ "$3" != 65534:65534 ] && ! getent passwd "smb-$uid-$gid" > /dev/null; then
-    getent group "$gid" > /dev/null || groupadd --gid "$gid" "smb-$gid"
-    add_account --non-unique --uid "$uid" --gid "$gid" "smb-$uid-$gid"
-  fi
+  getent group "$gid" > /dev/null || groupadd --gid "$gid" "smb-$gid"
+  getent passwd "$uid" > /dev/null || add_account --uid "$uid" --gid "$gid" "smb-$uid"
+  printf 'force user = %s\nforce group = %s\n' "$(id --name --user "$uid")" "$(getent group "$gid" | cut -d : -f 1)" \
+    > /run/cairn/smb-owner.new
+  mv /run/cairn/smb-owner.new "/run/cairn/smb-owner-$uid-$gid.conf"
 }
 
 # Samba needs a Unix account for each user. The files belong to the share's owner, so these UIDs may differ between nodes.
@@ -18,11 +19,10 @@ add_accounts() {
   for user in $users; do
     getent passwd "$user" > /dev/null || add_account --gid nogroup "$user"
   done
-  each_export add_owner
 }
 
 configure() {
-  systemctl disable --quiet --now --no-reload nmbd.service 2> /dev/null || :
+  [ ! -L /etc/systemd/system/multi-user.target.wants/nmbd.service ] || systemctl disable --quiet --now --no-reload nmbd.service
   add_accounts
 }
 
@@ -48,11 +48,11 @@ login.set_password(sys.stdin.buffer.readline().decode().rstrip("\r\n"))
 print(login.get_nt_hash().hex().upper())'
 }
 
-prepare() { each_export make_directory; add_accounts; write_passwords; }
+prepare() { each_export make_directory; add_accounts; each_export write_owner; write_passwords; }
 
 # Prints "SHARE PATH OWNER USER" for each user of each share.
 grants() {
-  awk '/^\[/ { share = substr($0, 2, length($0) - 2) } $1 == "path" { path = $3 } $1 == "force" { owner = $4 }
+  awk '/^\[/ { share = substr($0, 2, length($0) - 2) } $1 == "path" { path = $3 } $1 == "include" { owner = $3 }
     $1 == "valid" { for (i = 4; i <= NF; i++) print share, path, owner, $i }' $conf
 }
 
