@@ -12,6 +12,7 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Failover;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LayerName;
 import io.cairn.proposal.foreign.CibPrimitive;
 import io.cairn.proposal.foreign.GuestDisk;
 import io.cairn.shell.Script;
@@ -33,11 +34,14 @@ record Preparation(Context context, FormerNode node) {
   private static final Guard NO_SBD =
       Guard.that("SBD does not run", "! systemctl --quiet is-active sbd.service");
 
-  // the agents LVM and LVM-activate rewrite the system ID, or override the list, at each start
-  private static final Guard NO_VOLUME_LIST =
+  // The agents LVM and LVM-activate rewrite the system ID, or override the list, at each start.
+  // Asked for one setting, lvmconfig(8) exits with 5 both if that is unset and if LVM fails.
+  static final Guard NO_VOLUME_LIST =
       Guard.that(
           "lvm.conf has no activation/volume_list",
-          "! lvmconfig activation/volume_list 2> /dev/null");
+          """
+          settings=$(LVM_SUPPRESS_FD_WARNINGS=1 lvmconfig)
+          ! echo "$settings" | grep '^[[:space:]]*volume_list[[:space:]]*='""");
 
   List<Step> steps() {
     List<Step.Builder> changes = new ArrayList<>();
@@ -89,7 +93,7 @@ record Preparation(Context context, FormerNode node) {
       if (layer instanceof Layer.Service service && service.unit().startsWith("lxc@")) {
         step.guard(knowsContainer(service));
       } else if (layer instanceof Layer.VolumeGroup && isReplicated(layer)) {
-        step.guard(NO_VOLUME_LIST).guard(hasNoSystemId(layer));
+        step.guard(NO_VOLUME_LIST).guard(hasNoSystemId(layer.name()));
       }
     }
     return step;
@@ -99,11 +103,17 @@ record Preparation(Context context, FormerNode node) {
     return context.cluster().mobility(layer).resource().isPresent();
   }
 
-  private static Guard hasNoSystemId(Layer group) {
+  /**
+   * A secondary does not see the group, which is no error with {@code --select}. Without {@code
+   * --foreign}, vgs(8) omits a group that has another host's system ID.
+   */
+  static Guard hasNoSystemId(LayerName group) {
     return Guard.that(
-        group.name() + " has no system ID, which would keep it from failing over (lvmsystemid(7))",
-        "! vgs --noheadings --options systemid %s 2> /dev/null | grep '[^ ]'"
-            .formatted(group.name()));
+        group + " has no system ID, which would keep it from failing over (lvmsystemid(7))",
+        """
+        id=$(LVM_SUPPRESS_FD_WARNINGS=1 vgs --foreign --noheadings --options systemid --select vg_name=%s)
+        ! echo "$id" | grep '[^ ]'"""
+            .formatted(group));
   }
 
   /** The configuration is either on each node, or on replicated storage. */

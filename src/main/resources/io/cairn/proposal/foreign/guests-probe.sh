@@ -6,7 +6,13 @@ for config in /var/lib/lxc/*/config; do
   ! grep -Eq '^[[:space:]]*lxc\.start\.auto[[:space:]]*=[[:space:]]*1' "$config" || start=auto
   # the path may have its storage driver as a prefix (lxc.container.conf(5), "Root file system")
   root=$(sed -n 's/^[[:space:]]*lxc\.rootfs\(\.path\)\{0,1\}[[:space:]]*=[[:space:]]*\([a-z]*:\)\{0,1\}//p' "$config" | tail -n 1)
-  case $(timeout 20 lxc-info --name "${name##*/}" --state --no-humanize 2> /dev/null) in '' | STOPPED) state=STOPPED ;; *) state=RUNNING ;; esac
+  # a configuration may have outlived the package
+  state=STOPPED
+  if command -v lxc-info > /dev/null; then
+    state=$(timeout 20 lxc-info --name "${name##*/}" --state --no-humanize) || state=
+    [ -n "$state" ] || { echo "lxc-info did not report the state of ${name##*/}" >&2; exit 1; }
+    [ "$state" = STOPPED ] || state=RUNNING
+  fi
   ! systemctl --quiet is-active "lxc@${name##*/}.service" 2> /dev/null || state=UNIT
   echo "container ${name##*/} $start $state $(readlink -m -- "$root")"
 done
