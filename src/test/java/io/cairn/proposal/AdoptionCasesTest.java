@@ -105,7 +105,8 @@ class AdoptionCasesTest {
   @Test
   void aFailedProbeIsNeverTakenForAHealthyCluster() throws IOException {
     for (String probe :
-        List.of("adopt:drbd", "adopt:cib", "adopt:arrays", "adopt:units", "lvm:lvs")) {
+        List.of(
+            "adopt:drbd", "adopt:cib", "adopt:arrays", "adopt:units", "adopt:guests", "lvm:lvs")) {
       assertThat(warnings(with(probe, _ -> new Reply(1, "", "I/O error"))))
           .as(probe)
           .contains("ADOPT-01");
@@ -153,6 +154,31 @@ class AdoptionCasesTest {
           .as(change.getValue())
           .containsExactly("ADOPT-22");
     }
+  }
+
+  @Test
+  void reportsEachResourceAndNodeOnce() throws IOException {
+    String status =
+        """
+        <pacemaker-result>
+          <nodes><node name="bob" online="false" standby="true"/></nodes>
+          <resources>
+            <resource id="drbd" active="false" failed="false"/>
+            <resource id="drbd" active="false" failed="true"/>
+          </resources>
+          <node_history>
+            <node name="alice"><resource_history id="DB" %1$s/></node>
+            <node name="bob"><resource_history id="DB" %1$s/><resource_history id="drbd" %1$s/></node>
+          </node_history>
+        </pacemaker-result>"""
+            .formatted("migration-threshold=\"1\" fail-count=\"1\"");
+    assertThat(Audit.of(with("adopt:status", _ -> new Reply(0, status, ""))))
+        .filteredOn(finding -> finding.code().equals("ADOPT-22"))
+        .extracting(finding -> finding.place() + ": " + finding.seen())
+        .containsExactly(
+            "Pacemaker, node bob: offline",
+            "Pacemaker, drbd: failed",
+            "Pacemaker, DB: a fail count at the migration threshold on alice and bob");
   }
 
   /** Lines of a reply dropped, repeated and cut off. */

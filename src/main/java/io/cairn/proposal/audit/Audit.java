@@ -1,6 +1,7 @@
 package io.cairn.proposal.audit;
 
 import io.cairn.diagnostic.Finding;
+import io.cairn.engine.pacemaker.CibElement;
 import io.cairn.proposal.foreign.DrbdConf;
 import io.cairn.proposal.foreign.ForeignCluster;
 import io.cairn.proposal.foreign.ForeignServer;
@@ -28,11 +29,13 @@ public final class Audit {
       }
     }
     cluster.cib().ifPresent(cib -> findings.addAll(new PacemakerAudit(cib, cluster).findings()));
+    List<CibElement> statuses =
+        cluster.servers().stream()
+            .filter(server -> server.cib().isPresent())
+            .flatMap(server -> server.pacemakerStatus().stream())
+            .toList();
+    findings.addAll(new PacemakerStatusAudit(statuses).findings());
     for (ForeignServer server : cluster.servers()) {
-      server
-          .pacemakerStatus()
-          .filter(_ -> server.cib().isPresent())
-          .ifPresent(status -> findings.addAll(new PacemakerStatusAudit(status).findings()));
       findings.addAll(new LvmAudit(server, cluster).findings());
       server
           .heartbeatFiles()

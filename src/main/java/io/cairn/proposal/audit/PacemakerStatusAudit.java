@@ -5,22 +5,36 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.pacemaker.CibElement;
 import io.cairn.shell.Shell;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The checks of crm_mon's XML (Pacemaker's source, xml/api/crm_mon-*.rng). */
-record PacemakerStatusAudit(CibElement status) {
+/**
+ * The checks of crm_mon's XML (Pacemaker's source, xml/api/crm_mon-*.rng).
+ *
+ * @param statuses one from each server; they may differ
+ */
+record PacemakerStatusAudit(List<CibElement> statuses) {
+  /** One finding for each node or resource: the gravest. */
   List<Finding> findings() {
-    return Stream.of(nodes(), standbys(), resources(), failCounts())
+    Map<String, Finding> byPlace = new LinkedHashMap<>();
+    Stream.of(nodes(), standbys(), resources(), failCounts())
         .flatMap(it -> it)
-        .distinct()
-        .toList();
+        .forEach(finding -> byPlace.putIfAbsent(finding.place(), finding));
+    return List.copyOf(byPlace.values());
+  }
+
+  private Stream<CibElement> all(String name) {
+    return statuses.stream().flatMap(status -> status.all(name).stream());
   }
 
   private Stream<Finding> nodes() {
-    return status.all("node").stream()
+    return all("node")
         .filter(node -> node.attribute("online").equals("false"))
         .map(
             node ->
@@ -34,7 +48,7 @@ record PacemakerStatusAudit(CibElement status) {
    * A standby that lasts until the next reboot, or follows a failure, is not in the configuration.
    */
   private Stream<Finding> standbys() {
-    return status.all("node").stream()
+    return all("node")
         .filter(
             node ->
                 Stream.of("standby", "standby_onfail")
@@ -48,8 +62,15 @@ record PacemakerStatusAudit(CibElement status) {
                         "Remove its standby attribute, or clean up the failure that 'crm_mon -1' shows."));
   }
 
-  /** A clone may have stopped instances, for nodes that are not to run it. */
   private Stream<Finding> resources() {
+    return statuses.stream()
+        .flatMap(PacemakerStatusAudit::unavailable)
+        .sorted(Comparator.comparing(resource -> !hasFailed(resource)))
+        .map(PacemakerStatusAudit::notRunning);
+  }
+
+  /** A clone may have stopped instances, for nodes that are not to run it. */
+  private static Stream<CibElement> unavailable(CibElement status) {
     List<CibElement> instances = status.all("resource");
     Set<String> active =
         instances.stream()
@@ -58,18 +79,16 @@ record PacemakerStatusAudit(CibElement status) {
             .collect(Collectors.toSet());
     return instances.stream()
         .filter(resource -> !resource.attribute("target_role").equalsIgnoreCase("Stopped"))
-        .filter(resource -> hasFailed(resource) || !active.contains(resource.attribute("id")))
-        .map(
-            resource ->
-                failure(
-                        resource.attribute("id"),
-                        hasFailed(resource) ? "failed" : "stopped",
-                        "running")
-                    .because(
-                        resource.attribute("resource_agent").startsWith("stonith:")
-                            ? "The fence device probably does not work, and without fencing nothing fails over."
-                            : "The resource is unavailable, as are those that depend on it.",
-                        cleanup(resource.attribute("id"))));
+        .filter(resource -> hasFailed(resource) || !active.contains(resource.attribute("id")));
+  }
+
+  private static Finding notRunning(CibElement resource) {
+    return failure(resource.attribute("id"), hasFailed(resource) ? "failed" : "stopped", "running")
+        .because(
+            resource.attribute("resource_agent").startsWith("stonith:")
+                ? "The fence device probably does not work, and without fencing nothing fails over."
+                : "The resource is unavailable, as are those that depend on it.",
+            cleanup(resource.attribute("id")));
   }
 
   private static boolean hasFailed(CibElement resource) {
@@ -78,14 +97,15 @@ record PacemakerStatusAudit(CibElement status) {
 
   /** A resource that runs now may still be barred from the standby by an old failure. */
   private Stream<Finding> failCounts() {
-    Set<String> reported = resources().map(Finding::place).collect(Collectors.toSet());
-    return status.all("node").stream()
-        .flatMap(
-            node ->
-                node.all("resource_history").stream()
-                    .filter(PacemakerStatusAudit::hasReachedThreshold)
-                    .map(history -> barred(history.attribute("id"), node.attribute("name"))))
-        .filter(finding -> !reported.contains(finding.place()));
+    Map<String, Set<String>> nodes = new LinkedHashMap<>();
+    for (CibElement node : all("node").toList()) {
+      node.all("resource_history").stream()
+          .filter(PacemakerStatusAudit::hasReachedThreshold)
+          .map(history -> nodes.computeIfAbsent(history.attribute("id"), _ -> new TreeSet<>()))
+          .forEach(names -> names.add(node.attribute("name")));
+    }
+    return nodes.entrySet().stream()
+        .map(entry -> barred(entry.getKey(), String.join(" and ", entry.getValue())));
   }
 
   private static boolean hasReachedThreshold(CibElement history) {
