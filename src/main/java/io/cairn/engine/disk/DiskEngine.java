@@ -81,6 +81,20 @@ public final class DiskEngine implements BlockProvider {
     return steps;
   }
 
+  /**
+   * On a disk that is not shared, only the name marks a partition as Cairn's. Beside undeclared
+   * partitions that proves nothing: an installer names its partitions {@code home} or {@code data}.
+   */
+  @Override
+  public List<String> undeclaredIn(Layer layer, Context context) {
+    return context.cluster().nodesOf(layer).stream()
+        .flatMap(node -> views(node, context).stream())
+        .filter(view -> view.shared().isEmpty() && view.declared().contains(layer))
+        .filter(view -> view.partition(partition(layer)).isPresent())
+        .flatMap(view -> view.foreign().stream().map(it -> it.path() + " on " + view.node()))
+        .toList();
+  }
+
   @Override
   public Optional<DevicePath> device(Layer layer, NodeName node, Context context) {
     return Optional.of(PartitionName.device(partition(layer)));

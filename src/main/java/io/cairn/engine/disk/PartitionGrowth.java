@@ -79,6 +79,7 @@ record PartitionGrowth(DiskView view, Context context) {
 
   List<Step> steps() {
     return view.declared().stream()
+        .filter(layer -> view.shared().stream().allMatch(table -> table.own(layer).isPresent()))
         .flatMap(layer -> target(layer).map(size -> step(layer, size)).stream())
         .toList();
   }
@@ -88,8 +89,11 @@ record PartitionGrowth(DiskView view, Context context) {
     Size start = start(layer).orElseThrow();
     Size has = view.partition(layer).map(Device::size).orElseThrow();
     Size end = new Size(start.bytes() + size.bytes());
-    return Step.layer(layer.name(), "grow", view.node())
-        .says(
+    Step.Builder step = Step.layer(layer.name(), "grow", view.node());
+    view.shared()
+        .flatMap(table -> table.own(layer))
+        .ifPresent(entry -> step.guard(new SharedDiskCommands(view.path()).isOwn(entry)));
+    return step.says(
             "Extend partition %s from %s to %s"
                 .formatted(layer.name(), has.beside(size), size.beside(has)),
             layer

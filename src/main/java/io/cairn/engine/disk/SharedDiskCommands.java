@@ -69,15 +69,19 @@ record SharedDiskCommands(DevicePath disk) {
   /**
    * sfdisk keeps the boot code, but clears the boot flag of the protective MBR (libfdisk, gpt.c,
    * {@code gpt_write_pmbr}). Some BIOSes do not boot without that flag (parted(8), {@code
-   * pmbr_boot}).
+   * pmbr_boot}). It is set again even after a failure or a signal: the next run could not know it.
    */
   Command keepingBootFlag(Command write) {
     return Command.script(
         script(
                 """
+                (
                 flag=$(od -An -tx1 -j446 -N1 @disk@)
+                set_flag() { printf '\\200' | dd of=@disk@ bs=1 seek=446 conv=notrunc,fsync status=none; }
+                [ "$flag" != ' 80' ] || trap set_flag EXIT
+                trap 'exit 1' HUP INT PIPE TERM
                 @write@
-                if [ "$flag" = ' 80' ]; then printf '\\200' | dd of=@disk@ bs=1 seek=446 conv=notrunc,fsync status=none; fi""")
+                )""")
             .withShell("write", write.toShell())
             .text());
   }

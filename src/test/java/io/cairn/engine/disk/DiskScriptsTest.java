@@ -69,6 +69,26 @@ class DiskScriptsTest {
   }
 
   @Test
+  void setsTheBootFlagAgainHoweverTheWriteEnds() throws Exception {
+    Path image = folder.resolve("disk");
+    String clear = "dd if=/dev/zero of=%s bs=512 count=1 status=none\n".formatted(image);
+    tool("interrupt", "kill -TERM $PPID");
+    for (String end : List.of("true", "false", "interrupt")) {
+      for (byte flag : new byte[] {0, (byte) 0x80}) {
+        byte[] mbr = new byte[512];
+        mbr[446] = flag;
+        Files.write(image, mbr);
+        Command write =
+            new SharedDiskCommands(DISK.disk()).keepingBootFlag(Command.script(clear + end));
+        String script = write.toShell().replace("/dev/sda", image.toString());
+        assertThat(run(Command.script(script + "\necho done")))
+            .isEqualTo(end.equals("true") ? "done\n" : "");
+        assertThat(image).hasBinaryContent(mbr);
+      }
+    }
+  }
+
+  @Test
   void tellsSectorsAndNoUnitForSfdiskRoundsWhatHasOne() throws Exception {
     assertThat(run(DISK.first(partition("data", Optional.of(Size.mebibytes(1024))))))
         .isEqualTo(

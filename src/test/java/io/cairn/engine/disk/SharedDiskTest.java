@@ -76,6 +76,30 @@ class SharedDiskTest {
   }
 
   @Test
+  void growsOnlyAPartitionOfItsOwnType() {
+    assertThat(ENGINE.plan(node("root", "5G", ROOT).context())).isEmpty();
+    Stack stack = node("data", "3G", ROOT + OWN);
+    stack.node("n1").partition("/dev/vdb2", "2G", "data", "/dev/vdb");
+    assertThat(Stack.text(ENGINE.plan(stack.context())))
+        .contains("partition 2 of " + DISK + " is data, and was created by Cairn");
+  }
+
+  @Test
+  void destroyIsRefusedIfExistingWasForgotten() {
+    Stack stack = Stack.of("home: { type: partition, over: " + DISK + ", nodes: [n1] }\n");
+    stack
+        .with(ENGINE)
+        .node("n1")
+        .disk("/dev/vdb", "10G")
+        .link(DISK, "/dev/vdb")
+        .partition("/dev/vdb1", "4G", "home", "/dev/vdb");
+    assertThat(ENGINE.undeclaredIn(stack.layer("home"), stack.context())).isEmpty();
+    stack.node("n1").partition("/dev/vdb2", "4G", "root", "/dev/vdb");
+    assertThat(ENGINE.undeclaredIn(stack.layer("home"), stack.context()))
+        .containsExactly("/dev/vdb2 on n1");
+  }
+
+  @Test
   void refusesAnMbrAnUnreadableTableAndFirmwareRaid() {
     assertThat(codes(node("data", "1G", "dos 1 0x83 \n"))).containsExactly("DISK-10");
     assertThat(codes(node("data", "1G", ""))).containsExactly("DISK-10");
