@@ -1,5 +1,6 @@
 package io.cairn.engine.filesystem;
 
+import io.cairn.engine.fact.DeviceNames;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.ManagedFile;
@@ -22,11 +23,16 @@ record FileSystemClaim(Layer.FileSystem layer, NodeName node, Cluster cluster) {
   /** Whether anything on the device is the administrator's, whatever its label. */
   boolean isMissing(NodeFacts facts) {
     return isNeeded()
-        && facts
-            .file(FileSystemEngine.unitPath(layer))
-            .found()
-            .filter(text -> text.contains(ManagedFile.HEADER))
-            .isEmpty();
+        && facts.file(FileSystemEngine.unitPath(layer)).found().filter(this::isClaim).isEmpty();
+  }
+
+  /** A unit from before {@code over} was changed says nothing about this device. */
+  private boolean isClaim(String unit) {
+    return unit.contains(ManagedFile.HEADER)
+        && cluster.below(layer, node) instanceof Below.OnLayer(var lower)
+        && DeviceNames.of(cluster.layer(lower), node, cluster)
+            .filter(device -> unit.lines().anyMatch(("What=" + device)::equals))
+            .isPresent();
   }
 
   /** The conditions that the mount unit is written; none where the label is proof enough. */

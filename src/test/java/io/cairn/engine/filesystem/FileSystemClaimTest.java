@@ -6,6 +6,7 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Stack;
 import io.cairn.engine.raid.ExistingArrays;
+import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.Step;
 import io.cairn.plan.Plan;
 import java.util.List;
@@ -51,6 +52,16 @@ class FileSystemClaimTest {
           .containsExactly(Code.FS_NOT_BLANK.id());
       assertThat(destroy(stack)).isEmpty();
     }
+  }
+
+  @Test
+  void aUnitForAnotherDeviceIsNoClaim() {
+    Stack stack = node("TYPE=ext4\nLABEL=home\nexit 0");
+    stack.node("n1").file(UNIT, ManagedFile.HEADER + "[Mount]\nWhat=/dev/md1\n");
+    assertThat(ENGINE.check(stack.context()))
+        .extracting(Finding::code)
+        .containsExactly(Code.FS_NOT_BLANK.id());
+    assertThat(destroy(stack)).isEmpty();
   }
 
   @Test
