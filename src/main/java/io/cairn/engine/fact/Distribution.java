@@ -62,6 +62,17 @@ public sealed interface Distribution {
   /** Shell commands that rebuild the running kernel's initramfs. */
   String renewingInitramfs();
 
+  /**
+   * Without a version, update-initramfs(8) rebuilds only for the newest kernel, which boots next.
+   * The survey looks at the running one, which is older after an upgrade without a reboot.
+   */
+  String UPDATE_INITRAMFS =
+      """
+      update-initramfs -u
+      if [ -e "/boot/initrd.img-$(uname -r)" ] && [ "$(linux-version list | linux-version sort | tail -n 1)" != "$(uname -r)" ]; then
+        update-initramfs -u -k "$(uname -r)"
+      fi""";
+
   /** Debian stable. */
   record Debian(String release) implements Distribution {
     @Override
@@ -125,7 +136,7 @@ public sealed interface Distribution {
 
     @Override
     public String renewingInitramfs() {
-      return "update-initramfs -u";
+      return UPDATE_INITRAMFS;
     }
   }
 
@@ -197,8 +208,9 @@ public sealed interface Distribution {
      */
     @Override
     public String renewingInitramfs() {
-      return "if command -v update-initramfs > /dev/null; then update-initramfs -u;"
-          + " else dracut --force --lvmconf; fi";
+      return "if command -v update-initramfs > /dev/null; then\n"
+          + UPDATE_INITRAMFS
+          + "\nelse dracut --force --lvmconf; fi";
     }
   }
 }
