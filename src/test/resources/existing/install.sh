@@ -17,6 +17,11 @@ mdadm --create /dev/md0 --quiet --run --metadata=1.2 --level=1 --raid-devices=2 
 mdadm --detail --scan >> /etc/mdadm/mdadm.conf
 vgcreate --quiet vg0 /dev/md0
 for volume in home spare idle; do lvcreate --quiet --yes --size 32M --name $volume vg0; done
+# the free extents of a server in use are not blank
+lvcreate --quiet --yes --size 32M --name removed vg0
+dd if=/dev/urandom of=/dev/vg0/removed bs=1M count=2 conv=fsync status=none
+udevadm settle
+lvremove --quiet --yes vg0/removed
 mkfs.ext4 -q -L home /dev/vg0/home
 echo '/dev/mapper/vg0-home /home ext4 defaults 0 2' >> /etc/fstab
 mount /home

@@ -70,8 +70,8 @@ class ExistingLabTest {
     assertThat(program.cairn("grow", "home", "64M", "--yes", "--lab").exits(1).text())
         .contains("existing: true");
     program.cairn("grow", "tail", "48M", "--yes", "--lab").exits(0);
-    assertThat(onBoth("lvs --noheadings --options lv_attr vg0/idle"))
-        .allMatch(attr -> attr.contains("-wi-------"));
+    program.cairn("grow", "disk", "80M", "--yes", "--lab").exits(0);
+    assertIdleIsInactive();
     String written = program.write("alice", "/srv/data/orders");
 
     NODES.parallelStream().forEach(node -> program.cairn("lab", "power", "cycle", node).exits(0));
@@ -80,6 +80,8 @@ class ExistingLabTest {
         .isEqualTo(written);
     assertThat(onBoth(FOREIGN)).isEqualTo(before);
 
+    // the system has activated all its volumes at boot
+    onBoth("lvchange --activate n vg0/idle");
     program.on("bob", "mdadm /dev/md0 --fail /dev/disk/by-id/virtio-b-part2").exits(0);
     assertThat(program.cairn("status", "--lab").text()).contains("RAID-17", "1 of 2 members");
 
@@ -90,9 +92,20 @@ class ExistingLabTest {
                 .text())
         .contains("Kept, because of 'existing: true': a2, b2, md0, vg0, home, spare.");
     assertThat(onBoth(FOREIGN)).isEqualTo(before);
+    assertIdleIsInactive();
     onBoth(
         "! lvs vg0/disk && ! sfdisk --dump /dev/disk/by-id/virtio-a | grep tail && ! blkid --probe /dev/vg0/spare");
+    if (IS_ROOT_ON_LVM) {
+      // destroy has rebuilt the initramfs again
+      program.cairn("lab", "power", "cycle", "alice").exits(0);
+      assertThat(program.on("alice", FOREIGN).exits(0).text()).isEqualTo(before.getFirst());
+    }
     program.cairn("lab", "down").exits(0);
+  }
+
+  private void assertIdleIsInactive() {
+    assertThat(onBoth("lvs --noheadings --options lv_attr vg0/idle"))
+        .allMatch(attr -> attr.contains("-wi-------"));
   }
 
   private void proposesTheGroup() throws IOException {

@@ -5,12 +5,18 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.engine.ExistingEngine;
+import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.lvm.state.Lv;
+import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.graph.ExistingDevice;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The engine for logical volumes with {@code existing: true}. Their group has the probes. */
 public final class ExistingVolumes extends ExistingEngine {
@@ -30,9 +36,40 @@ public final class ExistingVolumes extends ExistingEngine {
     return facts
         .blocks()
         .at(context.device(layer, node))
-        .map(device -> present(layer, node, device))
+        .map(device -> withHealth(present(layer, node, device), group, LvmFacts.of(facts)))
         .orElseGet(
             () -> failed(layer, node, "not active in " + group, unavailable(layer, group, node)));
+  }
+
+  /** A damaged volume still has its device, and so has a thin volume in a full pool. */
+  private static LayerState withHealth(LayerState present, LayerName group, LvmFacts facts) {
+    Optional<Lv> volume = facts.volume(group, present.layer().text());
+    Optional<Lv> pool = volume.flatMap(Lv::pool).flatMap(name -> facts.volume(group, name));
+    return Stream.concat(volume.stream(), pool.stream())
+        .filter(one -> !one.health().isEmpty())
+        .findFirst()
+        .map(
+            ill ->
+                new LayerState(
+                    present.layer(),
+                    present.node(),
+                    Health.DEGRADED,
+                    present.activity(),
+                    present.detail() + ", " + ill.health(),
+                    Optional.empty(),
+                    List.of(unhealthy(present, group, ill))))
+        .orElse(present);
+  }
+
+  /** Only a warning: the administrator repairs the volume, and it blocks no plan. */
+  private static Finding unhealthy(LayerState state, LayerName group, Lv ill) {
+    return Finding.warning(Code.LVM_LV_UNHEALTHY)
+        .at(Location.on(state.node(), group, state.layer()))
+        .saw(ill.name() + ": " + ill.health(), "an empty lv_health_status")
+        .because(
+            "LVM or the kernel reports the volume as damaged or full.",
+            "See lvmthin(7), lvmraid(7):\n  lvs --all --options lv_name,lv_attr,lv_health_status "
+                + group);
   }
 
   private static Finding unavailable(Layer.Existing layer, LayerName group, NodeName node) {

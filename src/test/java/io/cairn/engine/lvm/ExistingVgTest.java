@@ -6,6 +6,7 @@ import io.cairn.Golden;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
+import io.cairn.engine.Health;
 import io.cairn.engine.Stack;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.step.Step;
@@ -124,6 +125,44 @@ class ExistingVgTest {
         .volume("/dev/mapper/crypt", "1G", "/dev/drbd7")
         .reply(LvmFacts.PVS_PROBE, pvs.replace(first, "/dev/mapper/crypt"));
     assertThat(codes(stack)).contains("LVM-52");
+  }
+
+  @Test
+  void refusesToHideAGroupThatIsOnAVolumeOfAnotherGroup() {
+    Stack stack = node(GROUP + PLAIN);
+    stack
+        .node("n1")
+        .volume("/dev/mapper/outer-pv", "1G", "/dev/vdb")
+        .reply(
+            LvmFacts.PVS_PROBE,
+            Nodes.recorded("pvs-2.03.16-deep-stack")
+                .out()
+                .replace("/dev/mapper/VG1-cachedlv", "/dev/mapper/outer-pv"));
+    assertThat(ENGINE.check(stack.context()))
+        .filteredOn(finding -> finding.is(Code.LVM_FILTER_HIDES_VG))
+        .extracting(Finding::place)
+        .contains("n1: /dev/mapper/outer-pv");
+  }
+
+  @Test
+  void anExistingVolumeThatLvmReportsAsDamagedIsDegraded() {
+    assertThat(healthOfExistingVolume("")).isEqualTo(Health.OK);
+    assertThat(healthOfExistingVolume("refresh needed")).isEqualTo(Health.DEGRADED);
+  }
+
+  private static Health healthOfExistingVolume(String status) {
+    String key = "\"lv_health_status\":\"";
+    Stack stack =
+        Stack.of(GROUP + "plain: { type: lv, existing: true, over: VG1 }\n")
+            .with(ENGINE)
+            .with(new ExistingVolumes());
+    stack
+        .node("n1")
+        .volume("/dev/mapper/VG1-plain", "500M", "/dev/vdb")
+        .reply(
+            LvmFacts.LVS_PROBE,
+            Recorded.reply("lvs-2.03.16-deep-stack").out().replace(key, key + status));
+    return new ExistingVolumes().states(stack.context()).getFirst().health();
   }
 
   @Test

@@ -260,7 +260,7 @@ public record LvmNodeRules(NodeName node, PvVisibility view, LvmFacts facts) {
         .node()
         .blocks()
         .at(new DevicePath(pv.path()))
-        .filter(device -> !ours.accepts(facts.node().blocks().paths(device)))
+        .filter(device -> !isScanned(device) || !ours.accepts(facts.node().blocks().paths(device)))
         .filter(device -> !devices(view.hidden()).contains(device))
         .map(
             device ->
@@ -270,10 +270,15 @@ public record LvmNodeRules(NodeName node, PvVisibility view, LvmFacts facts) {
                         "a physical volume of " + pv.group().orElse("no volume group"),
                         "no physical volume on this device")
                     .because(
-                        "The physical volume is on a logical volume. When a declared volume group"
-                            + " requires LVM to scan logical volumes, Cairn's filter accepts only the declared"
-                            + " ones.",
-                        "Declare the volume group, or move it off that logical volume."));
+                        "The physical volume is on a logical volume. With Cairn's settings, LVM scans"
+                            + " only the logical volumes that a declared volume group is over.",
+                        "Declare the volume group with that logical volume in 'over', both with"
+                            + " 'existing: true', or move the volume group off that logical volume."));
+  }
+
+  /** Cairn's {@code scan_lvs} overrides the administrator's (lvm.conf(5)). */
+  private boolean isScanned(Device device) {
+    return view.nesting() == PvVisibility.Nesting.NESTED || !device.type().equals("lvm");
   }
 
   /** Whether the group is declared, and not as existing. */

@@ -12,6 +12,7 @@ import io.cairn.engine.lvm.state.LvmPaths;
 import io.cairn.engine.lvm.state.PoolCreationMarker;
 import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.engine.snapshot.SnapshotTags;
+import io.cairn.engine.step.BlankDevice;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.CreateIfMissing;
@@ -149,12 +150,16 @@ final class LvPlanner {
                     + unlessThere(),
                 why(allocation))
             .provides(created(volume.name(), node));
-    make(
-        step,
-        volume,
-        "linear",
-        data.size(),
-        List.of(LvmCommands.createVolume(layers.name(), name, tag, data, on), Command.SETTLE));
+    List<Command> commands =
+        new ArrayList<>(
+            List.of(LvmCommands.createVolume(layers.name(), name, tag, data, on), Command.SETTLE));
+    if (layers.isExisting()) {
+      // The free extents hold the data of removed volumes. lvcreate(8) zeroes only 4 KiB, and DRBD
+      // would refuse the volume as not blank.
+      commands.add(BlankDevice.zeroBeginning(context.device(volume, node)));
+      commands.add(Command.SETTLE);
+    }
+    make(step, volume, "linear", data.size(), commands);
     if (on.isEmpty()) {
       step.needs(afterThoseWithAPlace());
     }
