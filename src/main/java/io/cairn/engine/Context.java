@@ -306,19 +306,26 @@ public final class Context {
   }
 
   private List<NodeName> whereActive(Layer layer) {
-    return engines
-        .of(layer)
-        .activeOn(layer, this)
-        .orElseGet(
-            () ->
-                cluster.lowerLayers(layer).stream()
-                    .findFirst()
-                    .map(
-                        lower ->
-                            activeOn(lower).stream()
-                                .filter(cluster.nodesOf(layer)::contains)
-                                .toList())
-                    .orElseGet(() -> cluster.nodesOf(layer)));
+    return engines.of(layer).activeOn(layer, this).orElseGet(() -> whereLowerIsActive(layer));
+  }
+
+  private List<NodeName> whereLowerIsActive(Layer layer) {
+    List<NodeName> nodes = cluster.nodesOf(layer);
+    if (layer.over() instanceof Below.PerNode) {
+      return nodes.stream().filter(node -> isLowerActive(layer, node)).toList();
+    }
+    return cluster.lowerLayers(layer).stream()
+        .findFirst()
+        .map(lower -> activeOn(lower).stream().filter(nodes::contains).toList())
+        .orElse(nodes);
+  }
+
+  private boolean isLowerActive(Layer layer, NodeName node) {
+    return cluster.allBelow(layer, node).stream()
+        .allMatch(
+            ground ->
+                !(ground instanceof Below.OnLayer(var lower))
+                    || activeOn(cluster.layer(lower)).contains(node));
   }
 
   /**

@@ -72,12 +72,16 @@ class ExistingLabTest {
     program.cairn("grow", "tail", "48M", "--yes", "--lab").exits(0);
     program.cairn("grow", "disk", "80M", "--yes", "--lab").exits(0);
     assertIdleIsInactive();
+    String local = "findmnt /srv/local > /dev/null && cat /srv/local/host";
+    onBoth("hostname > /srv/local/host && sync");
+    List<String> hosts = onBoth(local);
     String written = program.write("alice", "/srv/data/orders");
 
     NODES.parallelStream().forEach(node -> program.cairn("lab", "power", "cycle", node).exits(0));
     program.awaitHealthy("rented");
     assertThat(program.on("alice", "sha256sum /srv/data/orders").exits(0).text())
         .isEqualTo(written);
+    assertThat(onBoth(local)).isEqualTo(hosts);
     assertThat(onBoth(FOREIGN)).isEqualTo(before);
 
     // the system has activated all its volumes at boot

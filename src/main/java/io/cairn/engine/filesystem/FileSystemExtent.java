@@ -84,12 +84,13 @@ record FileSystemExtent(Optional<Size> now, Optional<Size> least) {
           ? measureBelow(layer, resource.name(), pair)
           : "";
     }
-    Optional<Size> declared =
+    Optional<Layer> below =
         cluster.below(layer, node) instanceof Below.OnLayer(var name)
-            ? declared(cluster.layer(name))
+            ? Optional.of(cluster.layer(name))
             : Optional.empty();
+    Optional<Size> declared = below.flatMap(FileSystemExtent::declared);
     Optional<DevicePath> device =
-        declared.flatMap(_ -> DeviceNames.of(cluster.lowerLayers(layer).getFirst(), node, cluster));
+        declared.flatMap(_ -> DeviceNames.of(below.orElseThrow(), node, cluster));
     if (device.isEmpty()
         || layer.format() == FileSystemFormat.XFS
         || layer.format() == FileSystemFormat.GFS2) {

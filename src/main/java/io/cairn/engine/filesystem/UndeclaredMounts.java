@@ -23,7 +23,8 @@ record UndeclaredMounts(NodeName node, Context context, NodeFacts facts) {
   List<Finding> findings() {
     List<Finding> findings = new ArrayList<>();
     for (Layer layer : context.cluster().bottomUpOn(node)) {
-      if (context.above(layer, node).isEmpty()) {
+      // an existing device is the administrator's to mount
+      if (context.above(layer, node).isEmpty() && !layer.isExisting()) {
         context
             .engines()
             .of(layer, BlockProvider.class)

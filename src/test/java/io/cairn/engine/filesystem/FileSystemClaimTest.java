@@ -8,6 +8,7 @@ import io.cairn.engine.Stack;
 import io.cairn.engine.raid.ExistingArrays;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.NodeName;
 import io.cairn.plan.Plan;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,32 @@ class FileSystemClaimTest {
         .extracting(Finding::code)
         .containsExactly(Code.FS_NOT_BLANK.id());
     assertThat(destroy(stack)).isEmpty();
+  }
+
+  @Test
+  void isCreatedOnEachNodeThatHasItsOwnLowerLayer() {
+    Stack stack =
+        Stack.of(
+                """
+                md0: { type: raid1, existing: true, nodes: [n1] }
+                md1: { type: raid1, existing: true, nodes: [n2] }
+                home: { type: ext4, over: { n1: md0, n2: md1 }, mount: /srv/home }
+                """)
+            .with(new ExistingArrays())
+            .with(ENGINE);
+    assertThat(stack.context().activeOn(stack.layer("home")))
+        .extracting(NodeName::text)
+        .containsExactly("n1", "n2");
+  }
+
+  @Test
+  void theAdministratorsMountOfAnExistingDeviceIsNoFinding() {
+    Stack stack =
+        Stack.of("md0: { type: raid1, existing: true, nodes: [n1] }\n")
+            .with(new ExistingArrays())
+            .with(ENGINE);
+    stack.node("n1").disk("/dev/md0", "1G").mount("/home", "/dev/md0", "ext4", "rw");
+    assertThat(ENGINE.check(stack.context())).isEmpty();
   }
 
   @Test
