@@ -13,7 +13,8 @@ TABLE
   printf '\200' | dd of="$disk" bs=1 seek=446 conv=notrunc,fsync status=none
   udevadm settle
 done
-mdadm --create /dev/md0 --quiet --run --metadata=1.2 --level=1 --raid-devices=2 --bitmap=none --assume-clean $a-part2 $b-part2
+# An installer copies mdadm.conf into the initramfs, which takes minutes here. This homehost also keeps the name md0 (mdadm(8)).
+mdadm --create /dev/md0 --quiet --run --homehost=any --metadata=1.2 --level=1 --raid-devices=2 --bitmap=none --assume-clean $a-part2 $b-part2
 mdadm --detail --scan >> /etc/mdadm/mdadm.conf
 vgcreate --quiet vg0 /dev/md0
 for volume in home spare idle; do lvcreate --quiet --yes --size 32M --name $volume vg0; done

@@ -34,7 +34,8 @@ record ExistingArrayRules(Layer.Existing layer, NodeName node, NodeFacts facts, 
             "a running " + context.device(layer, node))
         .because(
             "Cairn does not create or start an array that has 'existing: true'.",
-            "Give the layer the name of the array, or list the nodes that have it in 'nodes'. On "
+            "Give the layer the name of the array, or list the nodes that have it in 'nodes'. If a reboot"
+                + " has renamed the array, as to md127, list it in mdadm.conf, run 'update-initramfs -u' and reboot. On "
                 + node
                 + ":\n  mdadm --detail --scan");
   }

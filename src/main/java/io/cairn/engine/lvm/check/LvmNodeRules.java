@@ -272,8 +272,8 @@ public record LvmNodeRules(NodeName node, PvVisibility view, LvmFacts facts) {
                     .because(
                         "The physical volume is on a logical volume. With Cairn's settings, LVM scans"
                             + " only the logical volumes that a declared volume group is over.",
-                        "Declare the volume group with that logical volume in 'over', both with"
-                            + " 'existing: true', or move the volume group off that logical volume."));
+                        "If Cairn created the volume group, declare it. If it is a VM's, reject the device in"
+                            + " 'filter' of /etc/lvm/lvm.conf. Otherwise move it off that logical volume."));
   }
 
   /** Cairn's {@code scan_lvs} overrides the administrator's (lvm.conf(5)). */
