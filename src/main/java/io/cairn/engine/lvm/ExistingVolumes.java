@@ -67,7 +67,7 @@ public final class ExistingVolumes extends ExistingEngine {
         .at(Location.on(state.node(), group, state.layer()))
         .saw(ill.name() + ": " + ill.health(), "an empty lv_health_status")
         .because(
-            "LVM or the kernel reports the volume as damaged or full.",
+            "A volume with 'existing: true', or its pool, is damaged or full. Cairn does not repair it.",
             "See lvmthin(7), lvmraid(7):\n  lvs --all --options lv_name,lv_attr,lv_health_status "
                 + group);
   }
