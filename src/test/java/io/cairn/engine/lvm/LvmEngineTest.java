@@ -494,7 +494,8 @@ class LvmEngineTest {
         .mount("/", "/dev/mapper/system-root", "ext4", "rw");
     Step rebuild = on(ENGINE.plan(stack.context()), "n1").getFirst();
     assertThat(rebuild.id()).isEqualTo("lvm/configure@n1");
-    assertThat(rebuild.commands().getFirst().toShell()).endsWith("update-initramfs -u");
+    assertThat(rebuild.commands().getFirst().toShell())
+        .contains("\nupdate-initramfs -u\n", "update-initramfs -u -k \"$(uname -r)\"");
     stack.node("n1").system("ubuntu 26.04");
     rebuild = on(ENGINE.plan(stack.context()), "n1").getFirst();
     assertThat(rebuild.commands().getFirst().toShell())
