@@ -39,6 +39,7 @@ record SambaServer(ExportServer server) implements Protocol {
         server multi channel support = no
         passdb backend = smbpasswd:/run/cairn/smbpasswd
         map to guest = never
+        map archive = no
         guest account = daemon
         restrict anonymous = 2
         access based share enum = yes
