@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "password",
     description = {
-      "Sets the password of an SMB user, or the CHAP secret of an iSCSI target.",
+      "Sets an SMB user's password, or a CHAP secret.",
       "Asks for it at the terminal or on standard input, and stores it on the nodes."
     },
     footer = {"  cairn password docs accounting"})

@@ -77,7 +77,7 @@ final class ExportScriptTest {
                 before,
                 """
                 mkdir /etc/samba; printf %%s %s > /etc/samba/cairn.conf
-                sed -i 's|^case $1 in|smbcontrol() { echo "$3 ${4-}"; }; prepare() { :; }; nft() { :; }\n&|' /s
+                sed -i 's|^case $1 in|smbcontrol() { echo "$3 ${4-}"; }; prepare() { :; }; nft() { :; }; &|' /s
                 sh /s start; sh /s reload
                 sed -i 's/ bob$//' /etc/samba/cairn.conf; sh /s reload"""
                     .formatted(Shell.quote(configuration))))
