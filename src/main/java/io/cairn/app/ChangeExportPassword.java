@@ -19,7 +19,7 @@ public record ChangeExportPassword(Invocation invocation, String layer, Optional
       if (!new ExportPasswords(session).ask(login)) {
         throw new UserException("no password was given; nothing was changed.");
       }
-      session.say("All nodes have the new " + login.words() + ". Open sessions stay connected.");
+      session.say("All nodes have the new " + login.words() + ".");
     }
   }
 

@@ -91,7 +91,9 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
         .runs(
             Command.script(server.run("configure")),
             // slow with an init script beside the unit, as Samba has
- Command.script("! systemctl is-enabled --quiet -- %1$s || systemctl disable --quiet --no-reload -- %1$s".formatted(server.unit())),
+            Command.script(
+                "! systemctl is-enabled --quiet -- %1$s || systemctl disable --quiet --no-reload -- %1$s"
+                    .formatted(server.unit())),
             UnitCommands.RELOAD);
   }
 

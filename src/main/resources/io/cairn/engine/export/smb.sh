@@ -48,7 +48,15 @@ login.set_password(sys.stdin.buffer.readline().decode().rstrip("\r\n"))
 print(login.get_nt_hash().hex().upper())'
 }
 
-prepare() { each_export make_directory; add_accounts; each_export write_owner; write_passwords; }
+# Samba caches the SID of each UID for a week. The smbd that the package starts leaves the guest's SID there for nobody, and
+# a forced user is then denied its own files. A new SMB user changes a SID in the same way.
+prepare() {
+  each_export make_directory
+  add_accounts
+  each_export write_owner
+  write_passwords
+  net --configfile=$conf cache flush
+}
 
 # Prints "SHARE PATH OWNER USER" for each user of each share.
 grants() {
