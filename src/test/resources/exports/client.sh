@@ -60,7 +60,8 @@ await() {
     touch /root/$protocol.acknowledged
     wanted=$(($(wc -l < /root/$protocol.acknowledged) + 3))
     until [ "$(wc -l < /root/$protocol.acknowledged)" -ge $wanted ]; do
-      [ $protocol = smb ] || [ ! -s /root/$protocol.errors ] || { cat /root/$protocol.errors; exit 1; }
+      # an SMB client may see errors during a failover, but not before its first write
+      if [ -s /root/$protocol.errors ] && { [ $protocol != smb ] || [ $wanted = 3 ]; }; then cat /root/$protocol.errors; exit 1; fi
       sleep 1
     done
     awk -v name=$protocol 'NR > 1 && $2 - last > 5 { pauses = pauses " " $2 - last } { last = $2 }

@@ -67,6 +67,10 @@ class ExportsLabTest {
     assertThat(client("log_in host2 " + SECRET).text()).contains("authorization failure");
     client("connect " + SECRET).exits(0);
     client("await").exits(0);
+
+    program.on("nas1", "chmod a-w /srv/files/docs").exits(0);
+    assertThat(program.cairn("status", "--lab").text()).contains("accounting cannot write");
+    program.on("nas1", "chmod u+w /srv/files/docs").exits(0);
   }
 
   @Test

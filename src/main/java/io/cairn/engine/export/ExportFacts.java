@@ -8,6 +8,7 @@ import io.cairn.shell.Reply;
 import io.cairn.shell.Script;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,6 +21,8 @@ import java.util.stream.Stream;
  * @param secrets the time at which each secret was set, by its key
  * @param foreign the administrator's own exports, as long as Cairn has not set up the server
  * @param sessions the iSCSI sessions, each as the layer and the initiator
+ * @param denials the SMB shares that refused a test of write access, each with the reason
+ * @param isUntested whether that test failed
  */
 record ExportFacts(
     String unitState,
@@ -29,12 +32,15 @@ record ExportFacts(
     ReadyState ready,
     Map<String, Long> secrets,
     List<String> foreign,
-    List<String> sessions) {
+    List<String> sessions,
+    List<String> denials,
+    boolean isUntested) {
 
   ExportFacts {
     secrets = Map.copyOf(secrets);
     foreign = List.copyOf(foreign);
     sessions = List.copyOf(sessions);
+    denials = List.copyOf(denials);
   }
 
   private static String probeName(ExportServer server) {
@@ -55,7 +61,9 @@ record ExportFacts(
                 echo 'ours yes'
                 sh @script@ is-loaded || echo 'stale yes'
                 sh @script@ sessions
-                @ready@""")
+                @ready@
+                [ "$active" != active ] || [ -n "$why" ] || sh @script@ denials || echo 'untested yes'
+                """)
             .with("unit", server.unit())
             .with("secrets", server.secrets())
             .with("script", server.script())
@@ -82,7 +90,9 @@ record ExportFacts(
             .map(line -> line.split(" "))
             .collect(Collectors.toMap(words -> words[0], words -> Long.parseLong(words[1]))),
         values(lines, "foreign").toList(),
-        values(lines, "session").toList());
+        values(lines, "session").toList(),
+        values(lines, "denied").toList(),
+        lines.contains("untested yes"));
   }
 
   private static Stream<String> values(List<String> lines, String word) {
@@ -94,6 +104,13 @@ record ExportFacts(
   /** The initiators that are logged in to that target. */
   List<String> initiators(LayerName target) {
     return values(sessions, target.text()).toList();
+  }
+
+  /** The reason why a client may be unable to write to that export. */
+  Optional<String> denial(LayerName export) {
+    return isUntested
+        ? Optional.of("write access could not be tested")
+        : values(denials, export.text()).findFirst();
   }
 
   boolean isActive() {

@@ -72,9 +72,9 @@ record ExportStates(ExportServer server, Context context) {
     boolean isAsDeclared =
         !seen.isStale()
             && new ExportFiles(server).on(node, context).stream().allMatch(f -> f.isIn(facts));
-    return isAsDeclared
-        ? new State(Health.OK, activity, location)
-        : new State(Health.DEGRADED, activity, "not configured as declared");
+    return (isAsDeclared ? seen.denial(export.name()) : Optional.of("not configured as declared"))
+        .map(trouble -> new State(Health.DEGRADED, activity, trouble))
+        .orElse(new State(Health.OK, activity, location));
   }
 
   /** The findings that a plan does not repair. */

@@ -2,12 +2,10 @@ package io.cairn.engine.export;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.Requirements;
-import io.cairn.engine.readiness.ReadinessProbe;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.Share;
-import io.cairn.shell.Shell;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -120,8 +118,7 @@ record SambaServer(ExportServer server) implements Protocol {
 
   @Override
   public String check() {
-    String accepts = ReadinessProbe.test(server.first().ready().orElseThrow());
-    return "sh -c " + Shell.quote(server.run("check") + " && " + accepts);
+    return server.run("check");
   }
 
   private static Share.Smb share(Layer.Export export) {

@@ -21,7 +21,8 @@ public record ReadyState(Kind kind, String reason) {
 
   /**
    * The part of a probe that runs the test, if {@code $active} says that the layer's unit is
-   * active. The reason may come from a container, and U+0002 separates the replies of a survey.
+   * active, and leaves its errors in {@code $why}. The reason may come from a container, and U+0002
+   * separates the replies of a survey.
    */
   public static String probe(String test) {
     return """

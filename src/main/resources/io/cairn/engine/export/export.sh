@@ -101,6 +101,7 @@ remove() {
 needs_restart() { return 1; }
 unconfigure() { :; }
 sessions() { :; }
+denials() { :; }
 
 @protocol@
 

@@ -79,5 +79,39 @@ reload() {
 
 stopped() { rm --force /run/cairn/smbpasswd; }
 
-# The health check also connects to the port.
-check() { :; }
+# The kernel accepts connections for a stopped smbd, so this sends an SMB2 NEGOTIATE request ([MS-SMB2] 2.2.1.2, 2.2.3).
+answers() { # NAME FAMILY ADDRESS
+  timeout 8 python3 -I -S -c '
+import socket, sys
+request = b"\xfeSMB\x40".ljust(64, b"\0") + b"\x24\0\x01\0\x01".ljust(36, b"\0") + b"\x10\x02"
+server = socket.create_connection((sys.argv[1], 445))
+server.sendall(len(request).to_bytes(4, "big") + request)
+sys.exit(server.recv(8, socket.MSG_WAITALL)[4:] != b"\xfeSMB")' "$3" 2> /dev/null || fail "$3 does not answer an SMB request"
+}
+check() { each_address answers; }
+
+# Prints "denied SHARE REASON" for each share in which its first user with a password could not create a file. Opening
+# the directory with that right changes nothing. A failover would not help, so this is no part of the health check.
+denials() {
+  grants | while read -r share _ _ user; do
+    hash=$(secret "$user")
+    [ -z "$hash" ] || echo "$share $user $hash"
+  done | awk '!seen[$1]++' | python3 -c '
+import sys
+from samba import NTSTATUSError
+from samba.credentials import Credentials
+from samba.dcerpc.security import SEC_DIR_ADD_FILE
+from samba.samba3 import libsmb_samba_internal as smb, param
+settings = param.get_context()
+settings.load(sys.argv[1])
+for share, user, secret in map(str.split, sys.stdin):
+    login = Credentials()
+    login.guess(settings)
+    login.set_username(user)
+    login.set_password_will_be_nt_hash(True)
+    login.set_password(secret)
+    try:
+        smb.Conn("127.0.0.1", share, settings, login).create("", DesiredAccess=SEC_DIR_ADD_FILE, ShareAccess=7, CreateDisposition=1)
+    except NTSTATUSError as error:
+        print("denied", share, user, "cannot write:", error.args[1])' $conf
+}

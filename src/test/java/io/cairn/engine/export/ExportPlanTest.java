@@ -72,6 +72,19 @@ final class ExportPlanTest {
   }
 
   @Test
+  void aShareThatRefusesWritesOrWasNotTestedIsDegraded() {
+    for (String line : List.of("denied docs accounting cannot write", "untested yes")) {
+      FileServer server =
+          FileServer.of(DOCS)
+              .running(DOCS)
+              .replies("n1", "unit active", "ours yes", "secret accounting 1", line)
+              .replies("n2", "unit inactive", "secret accounting 1");
+
+      assertThat(health(server)).containsExactly(Health.DEGRADED, Health.OK);
+    }
+  }
+
+  @Test
   void theAdministratorsExportsAreRefused() {
     FileServer server = FileServer.of(HOME).replies("n2", "unit active", "foreign /srv/old");
 
