@@ -15,10 +15,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** {@code cairn maintain}: evacuates a node for maintenance, and returns it to service. */
-public record MaintainNode(Invocation invocation, String name) {
+public record MaintainNode(Invocation invocation, String name, boolean offline) {
   public Result begin() {
     try (Session session = invocation.changing("cairn maintain " + name)) {
-      Result result = evacuate(session, session.node(name));
+      Result result = evacuate(session, session.node(name), MoveLayer.mode(offline));
       if (result == Result.DONE) {
         session.say(
             "%1$s runs nothing that another node can run. Afterwards: cairn maintain %1$s --done"
@@ -30,7 +30,7 @@ public record MaintainNode(Invocation invocation, String name) {
 
   public Result end() {
     try (Session session = invocation.changing("cairn maintain " + name)) {
-      Result result = returnToService(session, session.node(name));
+      Result result = returnToService(session, session.node(name), MoveLayer.mode(offline));
       if (result == Result.DONE) {
         session.say(name + " is back in service.");
       }
@@ -38,7 +38,7 @@ public record MaintainNode(Invocation invocation, String name) {
     }
   }
 
-  static Result evacuate(Session session, NodeName node) {
+  static Result evacuate(Session session, NodeName node, Move.Mode mode) {
     Context context = session.survey();
     Optional<String> needed = PacemakerOperations.whyNeededForQuorum(node, context);
     if (needed.isPresent()) {
@@ -52,7 +52,7 @@ public record MaintainNode(Invocation invocation, String name) {
       if (resource.isShared() || !Recovery.inUse(now, node).contains(resource)) {
         continue;
       }
-      Result moved = moveAway(session, now, resource, node);
+      Result moved = moveAway(session, now, resource, node, mode);
       if (moved != Result.DONE) {
         return moved;
       }
@@ -61,11 +61,11 @@ public record MaintainNode(Invocation invocation, String name) {
   }
 
   private static Result moveAway(
-      Session session, Context context, Layer.Drbd resource, NodeName node) {
+      Session session, Context context, Layer.Drbd resource, NodeName node, Move.Mode mode) {
     String why = "";
     for (NodeName other : context.cluster().nodesOf(resource)) {
       if (!other.equals(node)) {
-        switch (Move.plan(context, resource, other)) {
+        switch (Move.plan(context, resource, other, mode)) {
           case Move.Prospect.Possible possible -> {
             return MoveLayer.move(session, possible);
           }
@@ -80,7 +80,7 @@ public record MaintainNode(Invocation invocation, String name) {
     throw new UserException(resource.name() + " stays active on " + node + ": " + why);
   }
 
-  static Result returnToService(Session session, NodeName node) {
+  static Result returnToService(Session session, NodeName node, Move.Mode mode) {
     Context context = session.survey();
     if (PacemakerOperations.isDown(node, context)) {
       throw new UserException(
@@ -95,7 +95,7 @@ public record MaintainNode(Invocation invocation, String name) {
         session.say("Pacemaker moves " + away.name() + " back ('failback: true').");
         continue;
       }
-      switch (Move.plan(onceRejoined(session, node), away, node)) {
+      switch (Move.plan(onceRejoined(session, node), away, node, mode)) {
         case Move.Prospect.Possible back -> {
           Result moved = MoveLayer.move(session, back);
           if (moved != Result.DONE) {

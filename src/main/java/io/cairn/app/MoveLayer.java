@@ -10,10 +10,9 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.operate.Move;
-import java.util.List;
 
 /** {@code cairn move}: the planned switchover of a DRBD resource and its stack. */
-public record MoveLayer(Invocation invocation, String layer, String node) {
+public record MoveLayer(Invocation invocation, String layer, String node, boolean offline) {
   public Feasibility dryRun() {
     try (Session session = invocation.reading()) {
       Cluster cluster = session.cluster();
@@ -24,7 +23,11 @@ public record MoveLayer(Invocation invocation, String layer, String node) {
             new Feasibility.Impossible(cluster, why, correction);
         case Move.Prospect.Possible move ->
             new Feasibility.Possible(
-                cluster, move.base().name(), move.to(), List.of(), move.plan());
+                cluster,
+                move.base().name(),
+                move.to(),
+                move.restartNotice().stream().toList(),
+                move.plan());
       };
     }
   }
@@ -39,11 +42,12 @@ public record MoveLayer(Invocation invocation, String layer, String node) {
         case Move.Prospect.Impossible(var why, var correction) ->
             throw UserException.refused(why, correction);
         case Move.Prospect.Possible move -> {
+          move.restartNotice().ifPresent(session::say);
           session.require(
               Approval.ofInterruption(
                   move.plan(), invocation.yes(), invocation.frontend().approver().isAttended()),
               move.plan());
-          yield move(session, move);
+          yield runApproved(session, move);
         }
       };
     }
@@ -60,12 +64,42 @@ public record MoveLayer(Invocation invocation, String layer, String node) {
                 new Move.Prospect.Impossible(
                     "with 'failback: true', Pacemaker would move it back to " + home + " at once.",
                     "Change its 'prefer' and apply, or: cairn maintain " + home))
-        .orElseGet(() -> Move.plan(now, moving, to));
+        .orElseGet(() -> Move.plan(now, moving, to, mode(offline)));
   }
 
-  /** Runs an approved move, and reports the downtime. */
+  static Move.Mode mode(boolean offline) {
+    return offline ? Move.Mode.OFFLINE : Move.Mode.LIVE;
+  }
+
+  /** Runs a move that needs no approval of its own. */
   static Result move(Session session, Move.Prospect.Possible move) {
+    move.restartNotice().ifPresent(session::say);
+    return runApproved(session, move);
+  }
+
+  private static Result runApproved(Session session, Move.Prospect.Possible move) {
     switch (Move.run(session.connection(), move)) {
+      case Move.Outcome.Migrated(var took) -> {
+        session.say(
+            "%s moved from %s to %s; its VM was migrated live in %.1f s."
+                .formatted(move.base().name(), move.from(), move.to(), took.toMillis() / 1000.0));
+        return Result.DONE;
+      }
+      case Move.Outcome.NotMigrated(var failed, var cancelled, var running) -> {
+        session.reportIncomplete(failed);
+        if (!cancelled.isComplete()) {
+          session.reportIncomplete(cancelled);
+        }
+        session
+            .reporter()
+            .warn(
+                running
+                    .map(
+                        "the live migration did not complete; the VM runs on %s. With --offline, 'cairn move' and 'cairn maintain' restart the VM on the other node."
+                            ::formatted)
+                    .orElse(
+                        "the live migration did not complete, and the VM is not known to run: see 'cairn status' now."));
+      }
       case Move.Outcome.Moved(var downtime) -> {
         session.say(
             "%s moved from %s to %s; its layers were down for %.1f s."

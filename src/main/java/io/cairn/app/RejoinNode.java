@@ -39,7 +39,7 @@ public record RejoinNode(Invocation invocation, String node) {
                   + away.name()
                   + " "
                   + returned);
-        } else if (Move.plan(session.survey(), away, returned)
+        } else if (Move.plan(session.survey(), away, returned, Move.Mode.LIVE)
             instanceof Move.Prospect.Possible back) {
           Result moved = MoveLayer.move(session, back);
           if (moved != Result.DONE) {

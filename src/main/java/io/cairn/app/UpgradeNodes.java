@@ -10,6 +10,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.graph.NodeName;
+import io.cairn.operate.Move;
 import io.cairn.operate.Recovery;
 import io.cairn.operate.Upgrade;
 import io.cairn.view.status.Status;
@@ -74,7 +75,7 @@ public record UpgradeNodes(Invocation invocation, boolean reboot) {
         now -> butForStandby(now, node).isHealthy(),
         "%1$s is not healthy again. When it is: cairn maintain %1$s --done".formatted(node));
     try (Session session = invocation.changing(file, "cairn upgrade " + node)) {
-      Result returned = MaintainNode.returnToService(session, node);
+      Result returned = MaintainNode.returnToService(session, node, Move.Mode.LIVE);
       if (returned != Result.DONE) {
         return returned;
       }
@@ -123,7 +124,7 @@ public record UpgradeNodes(Invocation invocation, boolean reboot) {
 
   private Changed change(Session session, Upgrade upgrade, Upgrade.Due due) {
     Changed failed = new Changed(Result.FAILED, false, Optional.empty());
-    if (MaintainNode.evacuate(session, upgrade.node()) != Result.DONE
+    if (MaintainNode.evacuate(session, upgrade.node(), Move.Mode.LIVE) != Result.DONE
         || !session.isComplete(session.connection().endMaintenanceMode())
         || (due.packages() > 0 && !session.run(upgrade.packages()))) {
       return failed;

@@ -18,12 +18,27 @@ public final class Move {
 
   /** The result of planning, before anything is changed. */
   public sealed interface Prospect {
-    /** A feasible operation, with its plan. */
+    /**
+     * A feasible operation, with its plan.
+     *
+     * @param vm empty if no VM moves, or if the operator asked for a restart
+     */
     record Possible(
-        Layer.Drbd base, NodeName from, NodeName to, List<ResourceRelocation> shifts, Plan plan)
+        Layer.Drbd base,
+        NodeName from,
+        NodeName to,
+        List<ResourceRelocation> shifts,
+        Plan plan,
+        Optional<VmMove> vm)
         implements Prospect {
       public Possible {
         shifts = List.copyOf(shifts);
+      }
+
+      /** The sentence that says why a VM is not migrated live. */
+      public Optional<String> restartNotice() {
+        return vm.filter(VmMove.Restart.class::isInstance)
+            .map(restart -> ((VmMove.Restart) restart).text());
       }
     }
 
@@ -39,6 +54,17 @@ public final class Move {
     /** A completed move; the downtime is the time from the first stop to the last start. */
     record Moved(Duration downtime) implements Outcome {}
 
+    /** A completed live migration. */
+    record Migrated(Duration took) implements Outcome {}
+
+    /**
+     * A live migration that failed or was stopped.
+     *
+     * @param running the node on which the VM is known to run afterwards
+     */
+    record NotMigrated(Runner.Report failed, Runner.Report cancelled, Optional<NodeName> running)
+        implements Outcome {}
+
     /** A failed move that was rolled back. */
     record WentBack(Runner.Report failed, Duration downtime) implements Outcome {}
 
@@ -46,8 +72,16 @@ public final class Move {
     record Stranded(Runner.Report failed, Runner.Report back) implements Outcome {}
   }
 
+  /** The way in which a running VM moves. */
+  public enum Mode {
+    /** By live migration, unless something prevents that. */
+    LIVE,
+    /** By a shutdown and a start. */
+    OFFLINE
+  }
+
   /** Plans the move of the layer to that node. */
-  public static Prospect plan(Context context, Layer layer, NodeName to) {
+  public static Prospect plan(Context context, Layer layer, NodeName to, Mode mode) {
     Cluster cluster = context.cluster();
     Optional<Layer.Drbd> found = cluster.mobility(layer).resource();
     if (found.isEmpty()) {
@@ -77,7 +111,7 @@ public final class Move {
     List<ResourceRelocation> shifts = ResourceRelocation.to(context, base, to);
     return shifts.isEmpty()
         ? new Prospect.AlreadyThere(base, to)
-        : checked(context, base, from, shifts);
+        : checked(context, base, from, shifts, mode);
   }
 
   /** The node to which Pacemaker returns the layer when it is moved away from there. */
@@ -105,7 +139,7 @@ public final class Move {
   }
 
   private static Prospect checked(
-      Context context, Layer.Drbd base, NodeName from, List<ResourceRelocation> shifts) {
+      Context context, Layer.Drbd base, NodeName from, List<ResourceRelocation> shifts, Mode mode) {
     for (ResourceRelocation shift : shifts) {
       if (context.isInStandby(shift.to())) {
         return new Prospect.Impossible(
@@ -124,7 +158,12 @@ public final class Move {
       }
     }
     NodeName to = shifts.getFirst().to();
-    return new Prospect.Possible(base, from, to, shifts, ResourceRelocation.walk(context, shifts));
+    Optional<VmMove> vm = mode == Mode.LIVE ? VmMove.of(context, shifts) : Optional.empty();
+    Plan plan =
+        vm.orElse(null) instanceof VmMove.Live live
+            ? live.plan()
+            : ResourceRelocation.walk(context, shifts);
+    return new Prospect.Possible(base, from, to, shifts, plan, vm);
   }
 
   private static Optional<LayerState> target(Context context, ResourceRelocation shift) {
@@ -136,6 +175,9 @@ public final class Move {
 
   /** Runs the move, and rolls it back if a step fails or the operator stops it. */
   public static Outcome run(ClusterConnection site, Prospect.Possible move) {
+    if (move.vm().orElse(null) instanceof VmMove.Live live) {
+      return live.run(site);
+    }
     Runner.Report prepared = site.prepare(move.plan());
     long begun = System.nanoTime();
     Runner.Report report = prepared.isComplete() ? site.run(move.plan()) : prepared;

@@ -53,7 +53,10 @@ class StoppedMoveTest {
     ClusterConnection site = desk.site(new Impatient());
     Move.Prospect prospect =
         Move.plan(
-            site.survey(), site.cluster().layer(new LayerName("mysql")), new NodeName("node2"));
+            site.survey(),
+            site.cluster().layer(new LayerName("mysql")),
+            new NodeName("node2"),
+            Move.Mode.LIVE);
     Move.Outcome outcome = Move.run(site, (Move.Prospect.Possible) prospect);
     assertThat(outcome).isInstanceOf(Move.Outcome.WentBack.class);
     assertThat(desk.marks("node1")).contains("mysql.active", "store1.active", "r0.active");

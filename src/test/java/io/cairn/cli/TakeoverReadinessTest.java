@@ -46,7 +46,11 @@ class TakeoverReadinessTest {
   void nothingIsMovedToANodeInStandby() throws IOException {
     Context context = context(DB2, "$1true");
     assertThat(
-            Move.plan(context, context.cluster().layer(new LayerName("r0")), new NodeName("db2")))
+            Move.plan(
+                context,
+                context.cluster().layer(new LayerName("r0")),
+                new NodeName("db2"),
+                Move.Mode.LIVE))
         .isEqualTo(
             new Move.Prospect.Impossible(
                 "db2 is in standby: Pacemaker would stop the resource there.",

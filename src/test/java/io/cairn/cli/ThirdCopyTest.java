@@ -20,7 +20,8 @@ class ThirdCopyTest {
 
   private static Move.Prospect move(String scene, String layer, String to) throws IOException {
     Context context = recorded(scene);
-    return Move.plan(context, context.cluster().layer(new LayerName(layer)), new NodeName(to));
+    return Move.plan(
+        context, context.cluster().layer(new LayerName(layer)), new NodeName(to), Move.Mode.LIVE);
   }
 
   private static List<String> steps(String scene, String layer, String to) throws IOException {

@@ -58,7 +58,7 @@ class MachineLabTest {
         .exits(0);
     Marks.await(program, "host1", "starts=xx\n");
 
-    program.cairn("move", "web", "host2", "--yes", "--lab").exits(0);
+    program.cairn("move", "web", "host2", "--offline", "--yes", "--lab").exits(0);
     Marks.await(program, "host2", "starts=xxx\nstops=x\n");
     assertThat(program.on("host1", "virsh list --name").exits(0).text()).isBlank();
     program.cairn("plan", "--lab").exits(0);

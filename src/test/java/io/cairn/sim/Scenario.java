@@ -165,7 +165,8 @@ final class Scenario implements AutoCloseable {
         site -> {
           Context context = site.survey();
           Move.Prospect prospect =
-              Move.plan(context, cluster.layer(new LayerName(layer)), new NodeName(to));
+              Move.plan(
+                  context, cluster.layer(new LayerName(layer)), new NodeName(to), Move.Mode.LIVE);
           written.add(prospect.toString());
           return prospect instanceof Move.Prospect.Possible possible
               ? Move.run(site, possible)

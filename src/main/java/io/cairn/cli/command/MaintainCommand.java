@@ -29,9 +29,14 @@ public final class MaintainCommand implements Callable<Integer> {
   @Option(names = "--done", description = "return the node to service")
   private boolean done;
 
+  @Option(
+      names = "--offline",
+      description = "restart a VM on the other node, instead of migrating it live")
+  private boolean offline;
+
   @Override
   public Integer call() {
-    MaintainNode maintain = new MaintainNode(cluster.invocation(), node);
+    MaintainNode maintain = new MaintainNode(cluster.invocation(), node, offline);
     return ExitCode.of(done ? maintain.end() : maintain.begin());
   }
 }

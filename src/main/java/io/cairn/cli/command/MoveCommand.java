@@ -6,6 +6,7 @@ import io.cairn.cli.option.FeasibilityOptions;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -14,6 +15,7 @@ import picocli.CommandLine.Parameters;
       "Moves a layer to another node.",
       "All layers over the same DRBD resource move with it: they stop from the top down, and start on the target"
           + " from the bottom up. Prints the downtime.",
+      "A KVM guest that is alone on its DRBD resource is migrated live.",
       "On a terminal it asks before it interrupts a service. Without one it continues, as with --yes.",
       "After a failed step, or at Ctrl-C, the move is rolled back."
     },
@@ -36,9 +38,14 @@ public final class MoveCommand implements Callable<Integer> {
   @Parameters(index = "1", paramLabel = "NODE", description = "the target node")
   private String node = "";
 
+  @Option(
+      names = "--offline",
+      description = "restart a VM on the other node, instead of migrating it live")
+  private boolean offline;
+
   @Override
   public Integer call() {
-    MoveLayer move = new MoveLayer(cluster.invocation(), layer, node);
+    MoveLayer move = new MoveLayer(cluster.invocation(), layer, node, offline);
     return prospect.run(move::dryRun, move::run);
   }
 }

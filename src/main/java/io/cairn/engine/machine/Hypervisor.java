@@ -57,7 +57,8 @@ sealed interface Hypervisor permits Libvirt, Xen {
 
   /**
    * Shell that prints what {@link VmFacts} reads: {@code defined ID}, {@code autostart yes}, {@code
-   * processor yes}, {@code state WORD}; for Xen {@code hvm no}, {@code image local}.
+   * processor yes}, {@code state WORD}; for KVM {@code cpu CHECKSUM}; for Xen {@code hvm no},
+   * {@code image local}.
    */
   String probe();
 

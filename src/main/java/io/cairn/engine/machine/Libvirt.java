@@ -101,6 +101,7 @@ record Libvirt(Layer.Machine layer, Cluster cluster) implements Hypervisor {
         sed -n 's/^ *<uuid>\\(.*\\)<.uuid>.*/defined \\1/p' /etc/libvirt/qemu/%1$s.xml 2> /dev/null
         [ ! -e /etc/libvirt/qemu/autostart/%1$s.xml ] || echo 'autostart yes'
         ! { true < /dev/kvm; } 2> /dev/null || echo 'processor yes'
+        sed '/^$/q' /proc/cpuinfo | grep -E '^(vendor_id|cpu family|model|flags)[[:space:]]*:' | cksum | sed 's/^/cpu /'
         status=$(sed -n "s/^<domstatus state='\\([a-z]*\\)'.* pid='\\([0-9]*\\)'.*/\\1 \\2/p" /run/libvirt/qemu/%1$s.xml 2> /dev/null)
         [ -z "$status" ] || ! kill -0 "${status#* }" 2> /dev/null || echo "state ${status%%%% *}\""""
         .formatted(layer.name());

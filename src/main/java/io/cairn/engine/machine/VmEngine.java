@@ -17,6 +17,7 @@ import io.cairn.engine.readiness.ReadinessProbe;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystemFormat;
+import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import java.util.ArrayList;
@@ -41,11 +42,12 @@ public final class VmEngine implements Activatable, Workload, Quiescable, Monito
     // genisoimage packs the cloud-init seed; the last two fetch images
     List<String> images = List.of("qemu-utils", "genisoimage", "wget", "ca-certificates");
     return switch (machine(layer).by()) {
-      // tun is for the VM's NIC; kvm is not required, since it fails to load without VT-x or AMD-V
+      // socat carries a live migration; tun is for the VM's NIC; kvm is not required, since it
+      // fails to load without VT-x or AMD-V
       case KVM ->
           needs(
               images,
-              List.of("libvirt-daemon-system", "libvirt-clients", "qemu-system-x86"),
+              List.of("libvirt-daemon-system", "libvirt-clients", "qemu-system-x86", "socat"),
               "tun");
       case XEN ->
           needs(images, List.of("xen-system-amd64", "grub-xen-host"), "xen-blkback", "xen-netback");
@@ -84,6 +86,22 @@ public final class VmEngine implements Activatable, Workload, Quiescable, Monito
   @Override
   public List<Probe> probes(Cluster cluster, NodeName node) {
     return VmProbes.of(cluster, node);
+  }
+
+  @Override
+  public List<FirewallPorts> ports(NodeName node, Context context) {
+    Cluster cluster = context.cluster();
+    List<NodeName> peers =
+        VmProbes.only(cluster.bottomUpOn(node)).stream()
+            .flatMap(vm -> MigrationObstacles.resource(vm, cluster).stream())
+            .flatMap(resource -> cluster.nodesOf(resource).stream())
+            .toList();
+    int port = LiveMigration.PORT;
+    return peers.isEmpty()
+        ? List.of()
+        : List.of(
+            FirewallPorts.toNodes(
+                "live migration", FirewallPorts.Transport.TCP, port, port, peers, cluster));
   }
 
   @Override

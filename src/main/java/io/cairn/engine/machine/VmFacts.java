@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param id the UUID of the VM of that name on the node; empty if none is defined
  * @param size the disk size that the VM sees; empty if not recorded
  * @param hasProcessor whether KVM or Xen is available
+ * @param cpu a checksum of the CPU model and its features; probed only for KVM
  * @param lacksHvm whether Xen has neither VT-x nor AMD-V there
  * @param hasLocalImage whether a local file is used instead of the download; probed only for Xen
  * @param unbooted for how long it has run without writing to its disk or sending a packet; empty
@@ -31,6 +32,7 @@ record VmFacts(
     boolean startsByItself,
     boolean hasSeed,
     boolean hasProcessor,
+    Optional<String> cpu,
     boolean lacksHvm,
     boolean hasLocalImage,
     Optional<Duration> unbooted,
@@ -51,6 +53,7 @@ record VmFacts(
         first(lines, "autostart").isPresent(),
         first(lines, "seed").isPresent(),
         first(lines, "processor").isPresent(),
+        first(lines, "cpu"),
         lines.contains("hvm no"),
         lines.contains("image local"),
         number(lines, "unbooted").map(Duration::ofSeconds),

@@ -102,7 +102,7 @@ record VmLifecycle(Layer.Machine layer, NodeName node, Context context) {
         script.formatted("let-go") + " || true");
   }
 
-  private Guard isRunning() {
+  Guard isRunning() {
     return Guard.that(
         layer.name() + " is running",
         hypervisor().state() + "[ \"$state\" = running ] || " + tell());

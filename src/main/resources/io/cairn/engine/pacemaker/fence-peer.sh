@@ -57,6 +57,18 @@ fence_peer() {
 }
 
 read_state
+# The target of a live migration is primary, but has written nothing, and must not ban the source. The loss of the peer
+# ends the migration at once: see migrate.sh.
+incoming=/run/cairn/migration/$resource/incoming
+if [ -e "$incoming" ]; then
+  while is_primary && [ -e "$incoming" ]; do
+    sleep 0.5
+    read_state
+  done
+  read_state
+  is_primary || exit 1
+fi
+
 if ! is_primary; then
   judge_replica
   if [ "$replica" = unusable ] || ! is_unbanned "$self"; then

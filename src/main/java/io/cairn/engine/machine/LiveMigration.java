@@ -1,0 +1,192 @@
+package io.cairn.engine.machine;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.readiness.ReadinessProbe;
+import io.cairn.engine.step.Command;
+import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.Locks;
+import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.PlanSymbol;
+import io.cairn.engine.step.Step;
+import io.cairn.engine.systemd.Units;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import io.cairn.graph.net.IpAddress;
+import io.cairn.shell.Script;
+import java.util.List;
+
+/**
+ * The steps that migrate a running KVM guest to the other node of its DRBD resource. The protocol
+ * is in migrate.sh. The nodes need no login to each other: libvirt connects through a TLS tunnel
+ * whose key exists only for this migration.
+ *
+ * @param address the replication address of the target
+ */
+public record LiveMigration(
+    Layer.Machine vm,
+    Layer.Drbd resource,
+    NodeName from,
+    NodeName to,
+    IpAddress address,
+    Context context) {
+  /** The tunnel's TCP port. libvirt's own TLS port, 16514, may be in use. */
+  static final int PORT = 16_516;
+
+  /** The steps, each to run after the one before. */
+  public List<Step> steps() {
+    return List.of(prepareTarget(), prepareSource(), copyKey(), receive(), send(), takeOver());
+  }
+
+  /** Ends an unfinished migration on that node, and waits until its side has cleaned up. */
+  public Step cancel(NodeName node) {
+    return step("cancel-migration", node)
+        .says("End the migration", "it has not completed")
+        .runs(stopUnit(), Command.exec("rm", "-rf", "--", directory()))
+        .check(forbidsTwoPrimaries())
+        .build();
+  }
+
+  private Step prepareTarget() {
+    return preparing(to, "Make a TLS key for the migration")
+        .guard(new VmLifecycle(vm, to, context).isStopped())
+        .runs(
+            Command.script(
+                """
+                openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -days 1 \\
+                  -subj /CN=cairn-migration -keyout - > %s 2> /dev/null"""
+                    .formatted(key())))
+        .build();
+  }
+
+  private Step prepareSource() {
+    return preparing(from, "Prepare the migration")
+        .guard(new VmLifecycle(vm, from, context).isRunning())
+        .build();
+  }
+
+  private Step.Builder preparing(NodeName node, String intent) {
+    return step("prepare-migration", node)
+        .says(intent, "the VM moves while it runs")
+        .guard(
+            Guard.that(
+                "no earlier migration is still ending",
+                "! systemctl list-units --plain --no-legend 'cairn-migration-*' | grep ."))
+        .runs(Command.exec("rm", "-rf", "--", directory()))
+        .runs(Command.exec("install", "--directory", "--mode=0700", "--", directory()))
+        .runs(Command.put(script()));
+  }
+
+  private Step copyKey() {
+    return step("copy-key", from)
+        .says("Copy the TLS key from " + to, "each node must know the other")
+        .carries(to, Command.exec("cat", "--", key()), Command.script("cat > " + key()))
+        .build();
+  }
+
+  private Step receive() {
+    return step("receive", to)
+        .says("Wait for the VM on TCP port " + PORT, "this node is the target")
+        .runs(transientUnit("receive"))
+        .build();
+  }
+
+  private Step send() {
+    return step("migrate", from)
+        .says(
+            "Migrate the VM to %s, with both nodes primary meanwhile".formatted(to),
+            "the VM pauses only while the nodes change roles")
+        .effect(Effect.DISRUPTIVE)
+        .guard(Guard.isPrimary(resource.name()))
+        .runs(Command.script("begun=@$(date +%s)"), transientUnit("send"))
+        .runs(
+            Command.script(
+                Script.resource(LiveMigration.class, "follow-migration.sh")
+                    .withoutFinalNewline()
+                    .with("unit", unit())
+                    .with("name", vm.name())
+                    .with("resumed", directory() + "/resumed")
+                    .text()))
+        .runs(stopUnit())
+        .check(new VmLifecycle(vm, from, context).isStopped())
+        .check(forbidsTwoPrimaries())
+        .build();
+  }
+
+  private Step takeOver() {
+    return step("take-over", to)
+        .says("Start the systemd units of the VM", "the VM runs here now")
+        .runs(stopUnit())
+        .runs(new VmLifecycle(vm, to, context).isRunning().test())
+        .runs(Command.exec("systemctl", "start", "--", Units.target(resource.name()), vmUnit()))
+        .runs(
+            VmProbes.ready(vm).map(test -> Command.script(ReadinessProbe.await(vm, test))).stream()
+                .toList())
+        .check(forbidsTwoPrimaries())
+        .build();
+  }
+
+  private Step.Builder step(String verb, NodeName node) {
+    return Step.layer(vm.name(), verb, node).mark(PlanSymbol.CHANGE);
+  }
+
+  /** Ordered after libvirt and DRBD, so that a shutdown of the node ends the migration first. */
+  private Command transientUnit(String verb) {
+    return Command.exec(
+        "systemd-run",
+        "--quiet",
+        "--collect",
+        "--unit=" + unit(),
+        "--property=After=libvirtd.service cairn-drbd-%s.service".formatted(resource.name()),
+        "--property=TimeoutStopSec=10min",
+        "--property=ExecStopPost=/bin/sh %s end-%s".formatted(script().path(), verb),
+        "/bin/sh",
+        script().path(),
+        verb);
+  }
+
+  /** Returns when the unit's ExecStopPost= has ended; fails for a unit that is already gone. */
+  private Command stopUnit() {
+    return Command.script("systemctl stop -- %s 2> /dev/null || true".formatted(unit()));
+  }
+
+  private Guard forbidsTwoPrimaries() {
+    return Guard.that(
+        resource.name() + " allows only one primary",
+        "! drbdsetup show %s | grep allow-two-primaries".formatted(resource.name()));
+  }
+
+  ManagedFile script() {
+    String host = address.isIpv4() ? address.toString() : "[" + address + "]";
+    return ManagedFile.whole(
+        directory() + "/migrate.sh",
+        Script.resource(LiveMigration.class, "migrate.sh")
+            .with("name", vm.name())
+            .with("resource", resource.name())
+            .with("directory", directory())
+            .with("port", PORT)
+            .with("marker", Units.holderMark(resource.name()))
+            .with("unit", vmUnit())
+            .with("lock", Locks.NODE)
+            .withShell("address", host)
+            .withShell("listen", "pf=ip%d,bind=%s".formatted(address.isIpv4() ? 4 : 6, host))
+            .text());
+  }
+
+  /** Named after the resource, because fence-peer.sh looks there. */
+  private String directory() {
+    return "/run/cairn/migration/" + resource.name();
+  }
+
+  private String key() {
+    return directory() + "/key.pem";
+  }
+
+  private String unit() {
+    return "cairn-migration-" + vm.name() + ".service";
+  }
+
+  private String vmUnit() {
+    return VmUnit.name(vm, context.cluster());
+  }
+}

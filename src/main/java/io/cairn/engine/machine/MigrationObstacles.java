@@ -1,0 +1,80 @@
+package io.cairn.engine.machine;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.fact.NodeFacts;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.DrbdOptions;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** The reasons why a VM cannot be migrated live; each is a clause that follows "because". */
+public final class MigrationObstacles {
+  private MigrationObstacles() {}
+
+  /** The resource on which the VM can be migrated, as far as the cluster file decides. */
+  static Optional<Layer.Drbd> resource(Layer.Machine vm, Cluster cluster) {
+    return cluster
+        .mobility(vm)
+        .resource()
+        .filter(resource -> declared(vm, resource, cluster).isEmpty());
+  }
+
+  /** The first obstacle in the cluster file. */
+  public static Optional<String> declared(Layer.Machine vm, Layer.Drbd resource, Cluster cluster) {
+    List<NodeName> nodes = cluster.nodesOf(resource);
+    if (!(Hypervisor.of(vm, cluster) instanceof Libvirt)) {
+      return Optional.of("only KVM guests are migrated");
+    }
+    if (!cluster.upFrom(resource).equals(List.of(resource, vm))) {
+      return Optional.of("it is not the only layer over " + resource.name());
+    }
+    if (nodes.size() != 2
+        || resource.isShared()
+        || cluster.downFrom(resource).stream().filter(Layer.Drbd.class::isInstance).count() > 1) {
+      return Optional.of(resource.name() + " is stacked or dual-primary");
+    }
+    // drbd.conf-8.4(5), allow-two-primaries
+    if (resource.options().protocol().between(nodes.getFirst(), nodes.getLast())
+        != DrbdOptions.Protocol.C) {
+      return Optional.of(resource.name() + " does not use protocol C");
+    }
+    boolean isYieldedTo =
+        nodes.stream().anyMatch(node -> !cluster.yieldingTo(resource, node).isEmpty());
+    return isYieldedTo || cluster.yieldsTo(vm).isPresent()
+        ? Optional.of("it yields to another layer, or another layer yields to it")
+        : Optional.empty();
+  }
+
+  /** The first obstacle on the two nodes, which have both answered. */
+  public static Optional<String> observed(
+      Layer.Machine vm, NodeName from, NodeName to, Context context) {
+    NodeFacts source = context.facts(from).orElseThrow();
+    NodeFacts target = context.facts(to).orElseThrow();
+    VmFacts here = VmFacts.of(vm, source);
+    VmFacts there = VmFacts.of(vm, target);
+    if (!here.isRunning()) {
+      return Optional.of("it is not running");
+    }
+    // libvirt, "Domain XML format", host-passthrough: on another CPU the guest may crash later
+    if (here.hasProcessor() && (!there.hasProcessor() || !here.cpu().equals(there.cpu()))) {
+      return Optional.of("%s and %s differ in CPU model or features".formatted(from, to));
+    }
+    // a VM's machine type is the newest of the QEMU release that defined it
+    return Arrays.compare(qemuRelease(target), qemuRelease(source)) < 0
+        ? Optional.of("%s has an older QEMU than %s".formatted(to, from))
+        : Optional.empty();
+  }
+
+  /** Major and minor number, from a package version such as {@code 1:10.0.13+ds-0+deb13u1}. */
+  private static int[] qemuRelease(NodeFacts facts) {
+    String version = facts.system().packages().getOrDefault("qemu-system-x86", "");
+    return Arrays.stream(version.replaceFirst("^\\d+:", "").split("\\D+"))
+        .filter(number -> number.matches("\\d{1,9}"))
+        .limit(2)
+        .mapToInt(Integer::parseInt)
+        .toArray();
+  }
+}

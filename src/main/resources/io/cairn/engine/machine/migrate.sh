@@ -1,0 +1,175 @@
+## The two sides of a live migration. Cairn puts it below /run, and runs each side as a transient unit.
+# sh migrate.sh send|end-send|receive|end-receive
+# The end- verbs are the units' ExecStopPost=, so they run however a migration ends, also without Cairn.
+#
+# The VM arrives paused. Only the source resumes it, after DRBD has confirmed that the source is secondary and cannot be
+# promoted again. So the target writes nothing while both nodes are primary, and may discard its replica after a split brain.
+set -eu
+export LC_ALL=C
+name=@name@ resource=@resource@ directory=@directory@ port=@port@
+mark=@marker@
+tls=cert=$directory/key.pem,cafile=$directory/key.pem,verify=1,keepalive,keepidle=10,keepintvl=5,keepcnt=3,nodelay
+target="qemu+unix:///system?socket=$directory/target.sock"
+minor=$(drbdadm sh-dev "$resource")
+minor=${minor#/dev/drbd}
+discard=
+
+fail() { echo "$*" >&2; exit 1; }
+libvirt() { virsh --quiet --connect qemu:///system "$@"; }
+vm_state() { timeout 60 virsh --quiet --connect qemu:///system domstate --reason -- "$name"; }
+role() { sh /usr/local/lib/cairn/drbd.sh "$1" "$resource"; }
+read_clock() { read -r now _ < /proc/uptime; now=${now%.*}; }
+
+drbd_is() { # PATTERN
+  state=''
+  while read -r key rest; do [ "$key" != "$minor:" ] || state=$rest; done < /proc/drbd
+  # shellcheck disable=SC2254 # a pattern
+  case $state in $1) ;; *) return 1 ;; esac
+}
+in_sync() { drbd_is "cs:Connected ro:$1 ds:UpToDate/UpToDate *"; }
+is_disconnected() { drbd_is '* ro:*/Unknown *'; }
+
+# When drbdadm fails it shows the command that it ran, with the shared secret in it.
+drbd() {
+  said=$(drbdadm "$@" "$resource" 2>&1 < /dev/null) && return 0
+  printf '%s\n' "$said" | sed 's/--shared-secret=[^ ]*/--shared-secret=***/g' >&2
+  return 1
+}
+
+# A connected peer adopts the option (drbd_receiver.c, receive_protocol). DRBD refuses "no" while both nodes are primary
+# (drbd_nl.c, _check_net_options). The resource file never has the option, so no reboot or reconnect keeps it.
+two_primaries() { drbd net-options "--allow-two-primaries=$1"; }
+allows_two_primaries() { drbdsetup show "$resource" | grep -q allow-two-primaries; }
+
+await() { # SECONDS COMMAND...
+  read_clock
+  deadline=$((now + $1))
+  shift
+  until "$@"; do
+    read_clock
+    [ "$now" -lt "$deadline" ] || return 1
+    sleep 1
+  done
+}
+
+# The target has just made the certificate: it is not valid yet if this node's clock is behind.
+target_answers() { timeout 30 virsh --quiet --connect "$target" domstate -- "$name" > /dev/null 2> "$directory/refusal"; }
+
+send() {
+  socat -b 262144 "UNIX-LISTEN:$directory/target.sock,fork,unlink-early" \
+    "OPENSSL:@address@:$port,$tls,commonname=cairn-migration,connect-timeout=5" &
+  await 45 target_answers || fail "cannot reach libvirt on the target through TCP port $port: $(tail -n 1 "$directory/refusal")"
+  in_sync Primary/Secondary || fail "the replicas are not in sync: $state"
+  two_primaries yes
+  await 60 in_sync Primary/Primary || fail "the target was not promoted: $state"
+  # --auto-converge slows down a guest that changes its memory faster than the link carries it (virsh(1), migrate)
+  libvirt migrate --live --suspend --p2p --tunnelled --auto-converge --abort-on-error -- "$name" "$target"
+  in_sync Primary/Primary || fail "the replicas are not in sync: $state"
+  role secondary
+  two_primaries no
+  in_sync Secondary/Primary || fail "the replicas are not in sync: $state"
+  virsh --quiet --connect "$target" resume -- "$name"
+  : > "$directory/resumed"
+}
+
+has_no_job() { ! timeout 30 virsh --quiet --connect qemu:///system domjobinfo -- "$name" 2> /dev/null | grep -q '^Job type: *[BU]'; }
+
+# Nodes that meet with different settings, or as two primaries, both drop to StandAlone (drbd_receiver.c, receive_protocol).
+has_one_primary() {
+  if drbd_is 'cs:StandAlone *'; then
+    drbd connect ${discard:+"$discard"} || true
+  elif allows_two_primaries && ! drbd_is '* ro:Primary/Primary *'; then
+    two_primaries no || true
+  fi
+  ! is_disconnected && ! allows_two_primaries
+}
+is_settled() { has_one_primary || { is_disconnected && ! allows_two_primaries; }; }
+settle() {
+  rm -f "$directory/key.pem"
+  await 40 has_one_primary || await 300 is_settled
+}
+
+peer_is_not_primary() { ! drbd_is '* ro:*/Primary *'; }
+
+end_send() {
+  if drbd_is '* ro:Primary/*'; then
+    timeout 30 virsh --quiet --connect qemu:///system domjobabort -- "$name" 2> /dev/null || true
+    await 60 has_no_job || true
+    case $(vm_state) in
+      paused*) timeout 60 virsh --quiet --connect qemu:///system resume -- "$name" || true ;;
+      'shut off (migrated)'*) systemctl restart --no-block -- @unit@ ;;
+    esac
+  else
+    systemctl stop --no-block -- "cairn-$resource.target" "cairn-primary-$resource.service"
+    if [ -e "$directory/resumed" ]; then
+      rm -f "$mark"
+    else
+      # the boot unit starts the VM here once the peer is known to be secondary; under Pacemaker it does nothing
+      await 150 peer_is_not_primary || true
+      systemctl start --no-block -- "cairn-boot-$resource.service"
+    fi
+  fi
+  settle
+}
+
+# libvirt keeps the state of an active domain in this file, which is quicker to read than to ask the daemon.
+runs_here() { grep -q -s "^<domstatus state='running'" "/run/libvirt/qemu/$name.xml"; }
+has_tunnel() { [ -n "$(ss --no-header --numeric --tcp state established "sport = :$port")" ]; }
+is_wanted() { ! flock --shared --nonblock @lock@ true; }
+
+receive() {
+  socat -b 262144 "OPENSSL-LISTEN:$port,@listen@,reuseaddr,fork,$tls" UNIX-CONNECT:/run/libvirt/libvirt-sock &
+  read_clock
+  heard=$now
+  until runs_here; do
+    read_clock
+    ! has_tunnel || heard=$now
+    [ $((now - heard)) -lt 90 ] || fail 'the source has not connected for 90 s'
+    if in_sync Secondary/Primary && allows_two_primaries; then
+      # read by the fence-peer handler
+      : > "$directory/incoming"
+      role primary
+      mkdir -p "${mark%/*}"
+      echo "since $(date -u +%Y-%m-%dT%H:%M:%SZ)" > "$mark"
+      sync "$mark" "${mark%/*}"
+    elif in_sync Primary/Secondary; then
+      : # the source is about to resume the VM, with or without Cairn
+    elif in_sync '*/Primary'; then
+      is_wanted || fail 'the command that began the migration has ended'
+    else
+      fail "the replicas are not in sync: $state"
+    fi
+    sleep 0.5
+  done
+}
+
+is_gone() { case $(vm_state) in 'shut off'*) ;; *) libvirt destroy -- "$name" || true; return 1 ;; esac; }
+
+# systemd has ended the tunnel by now, so the source can no longer resume the VM.
+end_receive() {
+  if [ ! -e "$directory/incoming" ]; then
+    : # never promoted
+  elif vm_state | grep -q '^running'; then
+    systemctl start --no-block -- "cairn-$resource.target"
+  else
+    rm -f "$mark"
+    await 120 is_gone || true
+    role secondary
+    if is_disconnected; then
+      # Only a split brain discards anything, and a promotion clears the flag (drbd_receiver.c, drbd_sync_handshake;
+      # drbd_nl.c, drbd_set_role).
+      discard=--discard-my-data
+      drbd disconnect --force || true
+    fi
+  fi
+  rm -f "$directory/incoming"
+  settle
+}
+
+case $1 in
+  send) send ;;
+  end-send) end_send ;;
+  receive) receive ;;
+  end-receive) end_receive ;;
+  *) exit 64 ;;
+esac

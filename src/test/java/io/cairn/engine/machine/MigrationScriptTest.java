@@ -1,0 +1,145 @@
+package io.cairn.engine.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cairn.engine.FakePrograms;
+import io.cairn.engine.Stack;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import io.cairn.graph.net.IpAddress;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The decisions of migrate.sh at moments that are too short to be hit in the lab. */
+final class MigrationScriptTest {
+  private static final String ALONE = "cs:WFConnection ro:%s/Unknown ds:UpToDate/DUnknown C r-----";
+
+  private final Path root;
+  private final FakePrograms node;
+
+  MigrationScriptTest(@TempDir Path root) throws IOException {
+    this.root = root;
+    node = new FakePrograms(root);
+    node.write("proc/uptime", "0.00 0.00\n");
+    node.write("run/key.pem", "");
+    node.write("mark", "");
+    node.with("sleep", "read -r up _ < proc/uptime; echo $((${up%.*} + 20)).00 > proc/uptime");
+    node.with("socat", ":").with("systemctl", ":").with("drbdsetup", ":");
+    node.with(
+        "drbdadm",
+        """
+        case $1$2 in
+          sh-dev*) echo /dev/drbd0 ;;
+          *=yes) sed -i s,/Secondary,/Primary, proc/drbd ;;
+          disconnect*) sed -i s,WFConnection,StandAlone, proc/drbd ;;
+          connect*) sed -i s,StandAlone,WFConnection, proc/drbd ;;
+        esac""");
+    node.with("role", "sed -i s,ro:Primary,ro:Secondary, proc/drbd");
+  }
+
+  @Test
+  void theSourceResumesTheVmOnlyAfterItCannotBePromotedAgain() throws IOException {
+    vm("running", ":");
+    drbd("cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----");
+
+    assertThat(run("send")).isEmpty();
+    assertThat(changes())
+        .containsExactly(
+            "two-primaries=yes", "migrate", "role secondary", "two-primaries=no", "resume");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"virsh", "role"})
+  void theSourceNeverResumesTheVmAfterTheLinkIsLost(String during) throws IOException {
+    String loss = "echo ' 0: %s' > proc/drbd";
+    vm("running", during.equals("virsh") ? loss.formatted(ALONE.formatted("Primary")) : ":");
+    node.with("role", loss.formatted(ALONE.formatted("Secondary")));
+    drbd("cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----");
+
+    assertThat(run("send")).contains("not in sync").endsWith("exit 1");
+    assertThat(changes()).contains("migrate").doesNotContain("resume");
+  }
+
+  @Test
+  void aSourceThatIsStillPrimaryRestartsAVmThatHasLeft() throws IOException {
+    vm("shut off (migrated)", ":");
+    drbd(ALONE.formatted("Primary"));
+
+    assertThat(run("end-send")).isEmpty();
+    assertThat(changes()).containsExactly("systemctl restart");
+    assertThat(root.resolve("mark")).exists();
+  }
+
+  @Test
+  void aTargetThatNeverRanTheVmDiscardsItsReplica() throws IOException {
+    vm("paused (user)", ":");
+    drbd(ALONE.formatted("Primary"));
+    node.write("run/incoming", "");
+
+    assertThat(run("end-receive")).isEmpty();
+    assertThat(changes()).containsExactly("destroy", "role secondary", "--discard-my-data");
+    assertThat(root.resolve("mark")).doesNotExist();
+  }
+
+  @Test
+  void aTargetThatRunsTheVmKeepsItsReplicaWithoutTheSource() throws IOException {
+    vm("running (unpaused)", ":");
+    drbd(ALONE.formatted("Primary").replace("WFConnection", "StandAlone"));
+    node.write("run/incoming", "");
+
+    assertThat(run("end-receive")).isEmpty();
+    assertThat(changes()).containsExactly("systemctl start");
+    assertThat(root.resolve("mark")).exists();
+    assertThat(root.resolve("run")).isEmptyDirectory();
+  }
+
+  private void drbd(String state) throws IOException {
+    node.write("proc/drbd", " 0: " + state + "\n");
+  }
+
+  private void vm(String state, String duringMigration) throws IOException {
+    node.write("state", state + "\n");
+    node.with(
+        "virsh",
+        "case $4 in domstate) cat state ;; destroy) echo 'shut off' > state ;; migrate) %s ;; esac"
+            .formatted(duringMigration));
+  }
+
+  private String run(String verb) {
+    Stack stack =
+        Stack.of(
+            """
+            r0: { type: drbd, over: /dev/disk/by-id/virtio-store1, nodes: [n1, n2] }
+            web: { type: kvm, over: r0, image: debian/13, network: lan }
+            """);
+    String script =
+        new LiveMigration(
+                (Layer.Machine) stack.layer("web"),
+                (Layer.Drbd) stack.layer("r0"),
+                new NodeName("n1"),
+                new NodeName("n2"),
+                IpAddress.parse("10.0.254.2").orElseThrow(),
+                stack.context())
+            .script()
+            .text()
+            .replace("/run/cairn/migration/r0", "run")
+            .replace("/var/lib/cairn/holder/r0", "mark")
+            .replaceFirst("(?m)^role\\(\\).*\n", "");
+    return node.run("cd %s; set -- %s\n%s".formatted(root, verb, script));
+  }
+
+  /** The calls that change the VM, the roles or the data. */
+  private List<String> changes() throws IOException {
+    String change =
+        ".*?(two-primaries=\\w+|migrate|resume|destroy|role \\w+|--discard-my-data|systemctl \\w+).*";
+    return node.calls().stream()
+        .filter(call -> call.matches(change))
+        .map(call -> call.replaceFirst(change, "$1"))
+        .toList();
+  }
+}
