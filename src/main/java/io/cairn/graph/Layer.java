@@ -7,7 +7,6 @@ import io.cairn.graph.unit.Plural;
 import io.cairn.graph.unit.Size;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -459,7 +458,7 @@ public sealed interface Layer {
   record Machine(
       LayerName name,
       Below over,
-      Hypervisor by,
+      VmType by,
       String image,
       Optional<Size> size,
       Size memory,
@@ -566,25 +565,5 @@ public sealed interface Layer {
     public String type() {
       return share.word();
     }
-  }
-
-  /** The hypervisor of a virtual machine. */
-  enum Hypervisor {
-    /** QEMU with KVM, managed by libvirt. */
-    KVM,
-    /** Xen, managed by xl. */
-    XEN;
-
-    String word() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
-
-  /** The privilege mode of a container. */
-  enum Privilege {
-    /** User ids are mapped: root inside is nobody outside. */
-    UNPRIVILEGED,
-    /** Root inside is root outside. */
-    PRIVILEGED
   }
 }

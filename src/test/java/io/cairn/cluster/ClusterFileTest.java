@@ -22,6 +22,7 @@ import io.cairn.graph.NetworkName;
 import io.cairn.graph.Node;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.PerPeer;
+import io.cairn.graph.Privilege;
 import io.cairn.graph.net.InterfaceName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.SshTarget;
@@ -262,7 +263,7 @@ class ClusterFileTest {
         Optional.of(subnet("10.1.0.20/24")),
         Optional.of(Size.mebibytes(1536)),
         Optional.of(2),
-        Layer.Privilege.PRIVILEGED,
+        Privilege.PRIVILEGED,
         List.of(),
         Optional.empty(),
         Optional.empty());

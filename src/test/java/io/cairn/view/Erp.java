@@ -14,6 +14,7 @@ import io.cairn.graph.Network;
 import io.cairn.graph.NetworkName;
 import io.cairn.graph.Node;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.Privilege;
 import io.cairn.graph.net.InterfaceName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.SshTarget;
@@ -96,7 +97,7 @@ public final class Erp {
         Subnet.parse(address),
         Optional.empty(),
         Optional.empty(),
-        Layer.Privilege.UNPRIVILEGED,
+        Privilege.UNPRIVILEGED,
         List.of(),
         Optional.empty(),
         Optional.empty());

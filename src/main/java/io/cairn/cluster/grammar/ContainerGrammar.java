@@ -13,6 +13,7 @@ import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NetworkName;
+import io.cairn.graph.Privilege;
 import io.cairn.graph.net.Subnet;
 import java.util.List;
 
@@ -88,7 +89,7 @@ final class ContainerGrammar {
         layer.word("address").flatMap(word -> Subnet.parse(word.text())),
         size(layer, "memory"),
         layer.word("cpus").map(word -> Integer.valueOf(word.text())),
-        privileged ? Layer.Privilege.PRIVILEGED : Layer.Privilege.UNPRIVILEGED,
+        privileged ? Privilege.PRIVILEGED : Privilege.UNPRIVILEGED,
         FieldValues.snapshots(layer),
         ReadyGrammar.read(layer),
         FieldValues.layer(layer, LayerGrammar.YIELDS));

@@ -6,6 +6,7 @@ import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NetworkName;
+import io.cairn.graph.VmType;
 import io.cairn.graph.net.Subnet;
 import io.cairn.graph.unit.Size;
 import java.util.List;
@@ -102,7 +103,7 @@ final class VmGrammar {
               r0:  { type: drbd, over: /dev/disk/by-id/virtio-store1, nodes: [node1, node2], prefer: node1 }
               web: { type: kvm, over: r0, image: debian/13, memory: 2G, cpus: 2, network: lan, address: 10.1.0.40/24 }
               """),
-          (name, over, layer) -> machine(name, over, Layer.Hypervisor.KVM, layer));
+          (name, over, layer) -> machine(name, over, VmType.KVM, layer));
 
   static final LayerType XEN =
       new LayerType(
@@ -141,14 +142,13 @@ final class VmGrammar {
               r0:  { type: drbd, over: /dev/disk/by-id/virtio-store1, nodes: [node1, node2], prefer: node1 }
               web: { type: xen, over: r0, image: debian/13, memory: 2G, cpus: 2, network: lan, address: 10.1.0.40/24 }
               """),
-          (name, over, layer) -> machine(name, over, Layer.Hypervisor.XEN, layer));
+          (name, over, layer) -> machine(name, over, VmType.XEN, layer));
 
   static final List<LayerType> TYPES = List.of(KVM, XEN);
 
   private VmGrammar() {}
 
-  private static Layer machine(
-      LayerName name, Below over, Layer.Hypervisor by, Value.Fields layer) {
+  private static Layer machine(LayerName name, Below over, VmType by, Value.Fields layer) {
     return new Layer.Machine(
         name,
         over,

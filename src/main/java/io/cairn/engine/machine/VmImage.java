@@ -1,6 +1,6 @@
 package io.cairn.engine.machine;
 
-import io.cairn.graph.Layer;
+import io.cairn.graph.VmType;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 import java.util.List;
@@ -55,7 +55,7 @@ sealed interface VmImage {
    * Shell that sets {@code image} to the path, and {@code format} and {@code size} as qemu-img(1)
    * reports them; it downloads the image first if needed.
    */
-  default String find(Layer.Hypervisor by) {
+  default String find(VmType by) {
     String path =
         switch (this) {
           case File(var file) -> "image=" + Shell.quote(file);
@@ -74,8 +74,8 @@ sealed interface VmImage {
       size=$(told virtual-size)""";
 
   /** "generic" has Debian's ordinary kernel, "genericcloud" its cloud kernel. */
-  private String variant(Layer.Hypervisor by) {
-    return by == Layer.Hypervisor.XEN && mayBootAsPv() ? "generic" : "genericcloud";
+  private String variant(VmType by) {
+    return by == VmType.XEN && mayBootAsPv() ? "generic" : "genericcloud";
   }
 
   private String fetch(String release, String variant) {

@@ -7,6 +7,7 @@ import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.VmType;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 import java.util.Optional;
@@ -22,7 +23,7 @@ final class VmRestoreCheck {
 
   /** KVM only: Xen reads a boot menu from the disk, whereas QEMU needs a boot sector. */
   private static boolean isOf(Layer.Machine layer) {
-    return layer.by() == Layer.Hypervisor.KVM;
+    return layer.by() == VmType.KVM;
   }
 
   static boolean isOn(NodeName node, Cluster cluster) {
