@@ -8,6 +8,7 @@ import io.cairn.graph.unit.Size;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One layer of the cluster, with a name, a type, and another layer or a disk below it.
@@ -336,6 +337,11 @@ public sealed interface Layer {
     /** Its address with prefix length in that network. */
     Optional<Subnet> address();
 
+    /** All its NICs, that one first. */
+    default List<GuestNic> nics() {
+      return network().map(name -> new GuestNic(name, address(), true)).stream().toList();
+    }
+
     @Override
     default Optional<String> sign() {
       return address().map(Subnet::toString);
@@ -465,9 +471,19 @@ public sealed interface Layer {
       int cpus,
       Optional<NetworkName> network,
       Optional<Subnet> address,
+      List<GuestNic> furtherNics,
       Optional<Readiness> ready,
       Optional<LayerName> yields)
       implements Guest {
+    public Machine {
+      furtherNics = List.copyOf(furtherNics);
+    }
+
+    @Override
+    public List<GuestNic> nics() {
+      return Stream.concat(Guest.super.nics().stream(), furtherNics.stream()).toList();
+    }
+
     @Override
     public List<String> made() {
       return List.of(image, memory + " of memory", Plural.of(cpus, "processor"));

@@ -11,7 +11,11 @@ public final class MacAddress {
    * locally administered (second bit of the first byte).
    */
   public static String of(LayerName layer, Cluster cluster) {
-    byte[] digest = Sha256.bytes(cluster.name() + "/" + layer);
+    return of(layer.text(), cluster);
+  }
+
+  static String of(String owner, Cluster cluster) {
+    byte[] digest = Sha256.bytes(cluster.name() + "/" + owner);
     return "02:" + HexFormat.ofDelimiter(":").formatHex(digest, 0, 5);
   }
 }

@@ -18,3 +18,5 @@ layers:
   cd:    { type: lv, over: vg, size: 10G, nodes: [host1] }
   store: { type: ext4, over: cd, mount: /srv/store }
   disc:  { type: kvm, over: store, image: /srv/images/debian.iso }
+  one:   { type: kvm, over: store, image: debian/13, nics: { network: replication, address: 10.1.0.41 } }
+  two:   { type: kvm, over: store, image: debian/13, network: lan, nics: [{ network: lan, address: 10.1.0.40 }] }

@@ -101,10 +101,19 @@ final class DefaultsResolver {
         : node;
   }
 
-  /** Completes the layer's address with the prefix length of its network. */
+  /** Completes the layer's addresses with the prefix lengths of their networks. */
   private Fields container(Fields layer) {
+    if (!HAVE_ADDRESSES.contains(Draft.type(layer).offers())) {
+      return layer;
+    }
+    List<Fields> nics = layer.several("nics").stream().map(this::withPrefix).toList();
+    return withPrefix(
+        nics.isEmpty() ? layer : with(layer, "nics", new Value.Several(layer.spot("nics"), nics)));
+  }
+
+  private Fields withPrefix(Fields layer) {
     Optional<Word> address = layer.word("address").filter(word -> !word.text().contains("/"));
-    if (address.isEmpty() || !HAVE_ADDRESSES.contains(Draft.type(layer).offers())) {
+    if (address.isEmpty()) {
       return layer;
     }
     IpAddress own = Draft.address(address.get()).orElseThrow();

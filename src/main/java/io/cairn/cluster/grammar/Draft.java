@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A syntactically valid cluster file whose names are not yet resolved. Invalid entries are left
@@ -96,6 +97,13 @@ public record Draft(
   /** The definition of that layer's type. */
   public static LayerType type(Value.Fields layer) {
     return LayerGrammar.type(layer.word("type").orElseThrow().text());
+  }
+
+  /**
+   * The mappings that may have a {@code network} and an {@code address}: the layer and its NICs.
+   */
+  public static List<Value.Fields> withNics(Value.Fields layer) {
+    return Stream.concat(Stream.of(layer), layer.several("nics").stream()).toList();
   }
 
   /** Every entry of the layer's {@code over}, with its position. */

@@ -3,6 +3,7 @@ package io.cairn.cluster.grammar;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
+import io.cairn.graph.GuestNic;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NetworkName;
@@ -10,6 +11,7 @@ import io.cairn.graph.VmType;
 import io.cairn.graph.net.Subnet;
 import io.cairn.graph.unit.Size;
 import java.util.List;
+import java.util.Optional;
 
 /** The grammar of the virtual machine types. */
 final class VmGrammar {
@@ -40,6 +42,27 @@ final class VmGrammar {
           "DHCP",
           "The VM's IP address in that network, passed to cloud-init; the prefix length is optional.",
           "10.1.0.40/24");
+
+  private static final Key NICS =
+      Key.optional(
+          "nics",
+          new Shape.OneOrMore(
+              Form.of(
+                  Key.required(
+                      "network",
+                      new Shape.Text(TextRule.NETWORK_NAME),
+                      "The network whose bridge the NIC is attached to.",
+                      "backup"),
+                  Key.optional(
+                      "address",
+                      new Shape.Text(TextRule.ADDRESS),
+                      "DHCP",
+                      "The VM's IP address in that network.",
+                      "10.2.0.40")),
+              List.of()),
+          "none",
+          "Further NICs, each in another network. The default route stays on the NIC of `network`.",
+          "[{ network: backup, address: 10.2.0.40 }]");
 
   private static final Key READY =
       ReadyGrammar.ready(
@@ -77,6 +100,7 @@ final class VmGrammar {
               CPUS,
               NETWORK,
               ADDRESS,
+              NICS,
               READY,
               ReadyGrammar.timeout(),
               LayerGrammar.yields(),
@@ -119,6 +143,7 @@ final class VmGrammar {
               CPUS,
               NETWORK,
               ADDRESS,
+              NICS,
               READY,
               ReadyGrammar.timeout(),
               LayerGrammar.yields(),
@@ -158,8 +183,18 @@ final class VmGrammar {
         FieldValues.size(layer, "memory").orElseGet(() -> Size.parse(MEMORY).orElseThrow()),
         layer.word("cpus").map(word -> Integer.parseInt(word.text())).orElse(1),
         layer.word("network").map(word -> new NetworkName(word.text())),
-        layer.word("address").flatMap(word -> Subnet.parse(word.text())),
+        address(layer),
+        layer.several("nics").stream()
+            .map(
+                nic ->
+                    new GuestNic(
+                        new NetworkName(FieldValues.text(nic, "network")), address(nic), false))
+            .toList(),
         ReadyGrammar.read(layer),
         FieldValues.layer(layer, LayerGrammar.YIELDS));
+  }
+
+  private static Optional<Subnet> address(Value.Fields nic) {
+    return nic.word("address").flatMap(word -> Subnet.parse(word.text()));
   }
 }

@@ -29,7 +29,10 @@ final class AddressChecks {
     draft.nodes().forEach(this::node);
     draft
         .layers()
-        .forEach((name, layer) -> layer.word("address").ifPresent(w -> layer(name, layer, w)));
+        .forEach(
+            (name, layer) ->
+                Draft.withNics(layer)
+                    .forEach(nic -> nic.word("address").ifPresent(w -> layer(name, layer, w))));
     draft.networks().forEach((_, network) -> network.word("gateway").ifPresent(this::gateway));
   }
 

@@ -31,7 +31,7 @@ final class ContainerChecks {
               switch (Draft.type(layer).offers()) {
                 case NOTHING, MACHINE, ADDRESS -> {
                   once(name, layer);
-                  network(name, layer);
+                  Draft.withNics(layer).forEach(nic -> network(name, layer, nic));
                 }
                 case SERVICE -> once(name, layer);
                 default -> {}
@@ -64,10 +64,10 @@ final class ContainerChecks {
             && DraftStack.lower(draft, name).stream().anyMatch(this::isShared));
   }
 
-  private void network(String name, Value.Fields layer) {
-    Optional<Value.Word> network = layer.word("network");
-    Optional<Value.Word> address = layer.word("address");
-    if (address.isPresent() && layer.omits("network")) {
+  private void network(String name, Value.Fields layer, Value.Fields nic) {
+    Optional<Value.Word> network = nic.word("network");
+    Optional<Value.Word> address = nic.word("address");
+    if (address.isPresent() && nic.omits("network")) {
       problems.add(
           problems
               .at(ProblemCode.ADDRESS_ALONE, address.get().at())

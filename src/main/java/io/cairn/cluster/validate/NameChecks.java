@@ -52,7 +52,9 @@ final class NameChecks {
     }
     layer.word("prefer").ifPresent(this::node);
     layer.word("source").ifPresent(this::node);
-    layer.word("network").ifPresent(word -> resolve(word, "networks", draft.networkNames()));
+    for (Value.Fields nic : Draft.withNics(layer)) {
+      nic.word("network").ifPresent(word -> resolve(word, "networks", draft.networkNames()));
+    }
     layer.word(LayerGrammar.YIELDS).ifPresent(word -> resolve(word, "layers", draft.layerNames()));
     for (String key : BY_NODE) {
       nodeKeys(layer, key);

@@ -155,7 +155,8 @@ final class NetworkChecks {
   private static boolean isUsed(Draft draft, String network) {
     boolean named =
         draft.layers().values().stream()
-            .flatMap(layer -> layer.word("network").stream())
+            .flatMap(layer -> Draft.withNics(layer).stream())
+            .flatMap(nic -> nic.word("network").stream())
             .anyMatch(word -> word.text().equals(network));
     return named
         || draft.nodes().keySet().stream()

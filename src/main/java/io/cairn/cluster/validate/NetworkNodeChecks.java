@@ -85,9 +85,10 @@ record NetworkNodeChecks(Draft draft, DraftStack stack, Problems problems) {
       return;
     }
     List<String> without = without(network, nodes);
-    layer
-        .word("network")
+    Draft.withNics(layer).stream()
+        .flatMap(nic -> nic.word("network").stream())
         .filter(word -> word.text().equals(network) && !without.isEmpty())
+        .findFirst()
         .ifPresent(
             word ->
                 refuse(

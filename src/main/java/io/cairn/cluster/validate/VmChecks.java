@@ -5,9 +5,12 @@ import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.diagnostic.ProblemCode;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
- * The checks of a VM's disk size: a block device has its own, and an empty image file needs one.
+ * The checks of a VM's NICs and disk size: a block device has its own, and an empty image file
+ * needs one.
  */
 final class VmChecks {
   private final Draft draft;
@@ -27,8 +30,30 @@ final class VmChecks {
                 layer
                     .word("size")
                     .ifPresentOrElse(size -> size(name, layer, size), () -> noSize(name, layer));
+                nics(name, layer);
               }
             });
+  }
+
+  private void nics(String name, Value.Fields layer) {
+    if (layer.omits("network") && !layer.several("nics").isEmpty()) {
+      problems.add(
+          problems
+              .at(ProblemCode.IMPOSSIBLE, layer.spot("nics"))
+              .saw("further NICs for '" + name + "', and no first one", "'network' beside 'nics'"));
+    }
+    Set<String> networks = new HashSet<>();
+    Draft.withNics(layer).stream()
+        .flatMap(nic -> nic.word("network").stream())
+        .filter(network -> !networks.add(network.text()))
+        .forEach(
+            network ->
+                problems.add(
+                    problems
+                        .at(ProblemCode.IMPOSSIBLE, network.at())
+                        .saw(
+                            "a second NIC of '%s' in '%s'".formatted(name, network.text()),
+                            "one NIC in each network")));
   }
 
   private void noSize(String name, Value.Fields layer) {

@@ -3,10 +3,9 @@ package io.cairn.engine.machine;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.GuestNic;
 import io.cairn.graph.Layer;
-import io.cairn.graph.MacAddress;
-import io.cairn.graph.Network;
-import io.cairn.graph.NetworkName;
+import io.cairn.graph.net.Subnet;
 import io.cairn.shell.Script;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -42,33 +41,33 @@ record CloudInitSeed(Layer.Machine layer, Cluster cluster) {
         .formatted(new VmPaths(layer).id(cluster), layer.name().text().replace('_', '-'));
   }
 
+  // the first NIC comes last, because pack-seed.sh appends its name servers
   private String networkConfig() {
-    return "version: 2\n"
-        + layer.network().map(this::nic).orElse("ethernets: {}\n")
-        + (layer.network().isPresent() ? address() : "");
+    return layer.nics().isEmpty()
+        ? "version: 2\nethernets: {}\n"
+        : layer.nics().reversed().stream()
+            .map(this::nic)
+            .collect(Collectors.joining("", "version: 2\nethernets:\n", ""));
   }
 
-  private String nic(NetworkName network) {
-    return """
-        ethernets:
-          %s:
-            match: { macaddress: "%s" }
-        """
-        .formatted(network, MacAddress.of(layer.name(), cluster));
+  private String nic(GuestNic nic) {
+    String match =
+        "  %s:\n    match: { macaddress: \"%s\" }\n"
+            .formatted(nic.network(), nic.mac(layer.name(), cluster));
+    String dhcp =
+        nic.isFirst()
+            ? "    dhcp4: true\n"
+            : "    dhcp4: true\n    dhcp4-overrides: { use-routes: false }\n";
+    return match + nic.address().map(address -> address(address, nic)).orElse(dhcp);
   }
 
-  private String address() {
-    if (layer.address().isEmpty()) {
-      return "    dhcp4: true\n";
-    }
-    var address = layer.address().get();
+  private String address(Subnet address, GuestNic nic) {
     boolean isIpv4 = address.address().isIpv4();
     return "    addresses: [\"%s\"]\n".formatted(address)
-        + layer
-            .network()
-            .map(cluster::network)
-            .flatMap(Network::gateway)
-            .filter(gateway -> gateway.isIpv4() == isIpv4)
+        + cluster
+            .network(nic.network())
+            .gateway()
+            .filter(gateway -> nic.isFirst() && gateway.isIpv4() == isIpv4)
             .map(
                 gateway ->
                     "    routes: [{ to: \"%s\", via: \"%s\" }]\n"

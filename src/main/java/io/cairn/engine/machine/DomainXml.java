@@ -1,9 +1,10 @@
 package io.cairn.engine.machine;
 
 import io.cairn.graph.Cluster;
+import io.cairn.graph.GuestNic;
 import io.cairn.graph.Layer;
-import io.cairn.graph.MacAddress;
 import io.cairn.shell.Script;
+import java.util.stream.Collectors;
 
 /**
  * The libvirt definition of a VM (its documentation, "Domain XML format").
@@ -77,7 +78,7 @@ record DomainXml(Layer.Machine layer, Cluster cluster, VmDisk disk, boolean hasK
         .withShell("cpuMode", hasKvm ? "  <cpu mode='host-passthrough'/>\n" : "")
         .withShell("disk", disk.source())
         .withShell("seed", new VmPaths(layer).seed())
-        .withShell("nic", nic())
+        .withShell("nic", layer.nics().stream().map(this::nic).collect(Collectors.joining()))
         .withShell("seedDigest", new CloudInitSeed(layer, cluster).digest())
         .withShell("bootCd", hasInstaller() ? "    <boot dev='cdrom'/>\n" : "")
         .withShell("display", hasInstaller() ? installer() : VIDEO)
@@ -107,20 +108,15 @@ record DomainXml(Layer.Machine layer, Cluster cluster, VmDisk disk, boolean hasK
         .formatted(layer.image(), VIDEO);
   }
 
-  private String nic() {
-    return layer
-        .network()
-        .flatMap(name -> cluster.network(name).bridge())
-        .map(
-            bridge ->
-                """
-                    <interface type='bridge'>
-                      <mac address='%s'/>
-                      <source bridge='%s'/>
-                      <model type='virtio'/>
-                    </interface>
-                """
-                    .formatted(MacAddress.of(layer.name(), cluster), bridge))
-        .orElse("");
+  private String nic(GuestNic nic) {
+    return """
+            <interface type='bridge'>
+              <mac address='%s'/>
+              <source bridge='%s'/>
+              <model type='virtio'/>
+            </interface>
+        """
+        .formatted(
+            nic.mac(layer.name(), cluster), cluster.network(nic.network()).bridge().orElseThrow());
   }
 }

@@ -6,12 +6,12 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
-import io.cairn.graph.MacAddress;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Xen, managed with xl(1): PV or PVH guests, see {@link XenMode}. The node must have been booted
@@ -68,17 +68,18 @@ record Xen(Layer.Machine layer, Cluster cluster) implements Hypervisor {
                 layer.cpus(),
                 disk.path(),
                 XenScript.seed(layer.name().text()),
-                nic()));
+                nics()));
   }
 
-  private String nic() {
-    return layer
-        .network()
-        .flatMap(name -> cluster.network(name).bridge())
+  private String nics() {
+    return layer.nics().stream()
         .map(
-            bridge ->
-                " \"mac=%s,bridge=%s\" ".formatted(MacAddress.of(layer.name(), cluster), bridge))
-        .orElse("");
+            nic ->
+                " \"mac=%s,bridge=%s\" "
+                    .formatted(
+                        nic.mac(layer.name(), cluster),
+                        cluster.network(nic.network()).bridge().orElseThrow()))
+        .collect(Collectors.joining(","));
   }
 
   @Override

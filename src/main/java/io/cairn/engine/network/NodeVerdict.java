@@ -83,7 +83,8 @@ record NodeVerdict(
             .anyMatch(
                 layer ->
                     layer instanceof Layer.Guest guest
-                        && guest.network().equals(Optional.of(wanted.network())));
+                        && guest.nics().stream()
+                            .anyMatch(nic -> nic.network().equals(wanted.network())));
     return wanted
         .bridge()
         .filter(_ -> hasContainers)

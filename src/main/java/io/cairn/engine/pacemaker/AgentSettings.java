@@ -4,6 +4,7 @@ import io.cairn.engine.Engines;
 import io.cairn.engine.readiness.HealthCheck;
 import io.cairn.engine.readiness.Monitored;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.GuestNic;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Network;
 import io.cairn.graph.NodeName;
@@ -68,7 +69,7 @@ record AgentSettings(Members members, NodeName node, Engines engines) {
             layer ->
                 switch (layer) {
                   case Layer.Address address -> Stream.of(address.network());
-                  case Layer.Guest guest -> guest.network().stream();
+                  case Layer.Guest guest -> guest.nics().stream().map(GuestNic::network);
                   case Layer _ -> Stream.empty();
                 })
         .map(cluster::network)

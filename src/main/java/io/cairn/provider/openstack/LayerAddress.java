@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
-import io.cairn.graph.MacAddress;
 import io.cairn.graph.net.IpAddress;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,26 +17,28 @@ import java.util.stream.Stream;
 record LayerAddress(
     LayerName layer, IpAddress address, Optional<String> hardwareAddress, boolean external) {
   static Stream<LayerAddress> all(Cluster cluster) {
-    return cluster.layers().values().stream().flatMap(layer -> of(layer, cluster).stream());
+    return cluster.layers().values().stream().flatMap(layer -> of(layer, cluster));
   }
 
-  private static Optional<LayerAddress> of(Layer layer, Cluster cluster) {
+  private static Stream<LayerAddress> of(Layer layer, Cluster cluster) {
     return switch (layer) {
       case Layer.Address own ->
-          Optional.of(
+          Stream.of(
               new LayerAddress(
                   own.name(), own.address().address(), Optional.empty(), own.external()));
       case Layer.Guest guest ->
-          guest
-              .address()
-              .map(
-                  address ->
-                      new LayerAddress(
-                          guest.name(),
-                          address.address(),
-                          Optional.of(MacAddress.of(guest.name(), cluster)),
-                          false));
-      default -> Optional.empty();
+          guest.nics().stream()
+              .flatMap(
+                  nic ->
+                      nic.address().stream()
+                          .map(
+                              address ->
+                                  new LayerAddress(
+                                      guest.name(),
+                                      address.address(),
+                                      Optional.of(nic.mac(guest.name(), cluster)),
+                                      false)));
+      default -> Stream.empty();
     };
   }
 

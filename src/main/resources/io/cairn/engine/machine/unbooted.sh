@@ -9,7 +9,7 @@ has_sent() { { read -r packets < "/sys/class/net/$1/statistics/rx_packets"; } 2>
 # proc(5): write_bytes in /proc/PID/io; starttime is field 22 of /proc/PID/stat, in hundredths of a second.
 qemu_unbooted() { # PID STATUS_XML
   grep -q -s -x 'write_bytes: 0' "/proc/$1/io" || return 0
-  ! has_sent "$(sed -n "s/.*<target dev='\(vnet[0-9]*\)'.*/\1/p" "$2")" || return 0
+  ! has_sent "$(sed -n "s/.*<target dev='\(vnet[0-9]*\)'.*/\1/p" "$2" | head -n 1)" || return 0
   read -r now _ < /proc/uptime
   awk -v now="$now" '{ printf "unbooted %d\n", now - $22 / 100 }' "/proc/$1/stat"
 }
