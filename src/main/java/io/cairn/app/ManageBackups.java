@@ -4,6 +4,7 @@ import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
+import io.cairn.cluster.edit.FromEdit;
 import io.cairn.engine.Context;
 import io.cairn.engine.StoredBackup;
 import io.cairn.engine.backup.BackupOperations;
@@ -19,7 +20,9 @@ public record ManageBackups(Invocation invocation, Optional<String> layer) {
     return forLayers(
         "run",
         (layers, context) ->
-            Plan.of(BackupOperations.keep(invocation.source().text(), context))
+            Plan.of(
+                    BackupOperations.keep(
+                        FromEdit.inlined(invocation.source().text(), context.cluster()), context))
                 .then(Plan.of(BackupOperations.run(layers, context))));
   }
 

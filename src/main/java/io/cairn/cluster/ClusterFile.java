@@ -2,7 +2,9 @@ package io.cairn.cluster;
 
 import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.FormReader;
+import io.cairn.cluster.grammar.FromResolver;
 import io.cairn.cluster.grammar.GraphBuilder;
+import io.cairn.cluster.grammar.LocalFiles;
 import io.cairn.cluster.validate.Validator;
 import io.cairn.cluster.yaml.FileText;
 import io.cairn.cluster.yaml.Positions;
@@ -61,6 +63,12 @@ public record ClusterFile(Cluster cluster, Positions positions, List<Problem> wa
   /** Parses a text, given the nodes that a provider has already created. */
   public static ParseResult parse(
       String fileName, FileText file, Map<NodeName, ProvisionedNode> made) {
+    return parse(fileName, file, made, LocalFiles.NONE);
+  }
+
+  /** Parses a text, and reads the files that it names with {@code from}. */
+  public static ParseResult parse(
+      String fileName, FileText file, Map<NodeName, ProvisionedNode> made, LocalFiles local) {
     String text = file.text();
     Problems problems = new Problems(fileName, text);
     file.check(problems);
@@ -69,7 +77,8 @@ public record ClusterFile(Cluster cluster, Positions positions, List<Problem> wa
     }
     Optional<Value.Fields> form =
         new YamlDocument(text, problems).root().flatMap(new FormReader(problems)::file);
-    Optional<Draft> draft = form.map(read -> Draft.of(read, made));
+    Optional<Draft> draft =
+        form.map(new FromResolver(local, problems)::in).map(read -> Draft.of(read, made));
     draft.ifPresent(read -> Validator.run(read, problems));
     if (draft.isEmpty() || problems.haveErrors()) {
       return new ParseResult.Rejected(problems.all());

@@ -288,6 +288,8 @@ public enum Code implements MessageCode {
 
   SERVICE_IDS_DIFFER("SERVICE-01", "UID or GID differs from that of the service's files"),
   SERVICE_NOT_LISTENING("SERVICE-02", "A service does not listen on its floating IP"),
+  SERVICE_FILE_UNKNOWN("SERVICE-03", "The text of a missing configuration file is unknown"),
+  SERVICE_FILE_HAS_NO_PLACE("SERVICE-04", "A configuration file has no place on the node"),
 
   SNAP_FAILED("SNAP-01", "Scheduled snapshot failed"),
   SNAP_OVERDUE("SNAP-02", "No snapshot for three periods");

@@ -111,6 +111,12 @@ public enum ProblemCode implements MessageCode {
 
   DEFEATS_PULL_AHEAD("FILE-109", MEANING, "DRBD setting defeats pull-ahead"),
 
+  FROM_UNREADABLE("FILE-140", WARNING, "File named by 'from' cannot be read"),
+  FROM_NOT_TEXT("FILE-141", MEANING, "File named by 'from' is not usable text"),
+  CONTENT_TWICE("FILE-142", MEANING, "File with two sources"),
+  SECRET_IN_FILE("FILE-143", MEANING, "Secret in the cluster file"),
+  FILE_PLACE("FILE-144", MEANING, "Path cannot hold a service's file"),
+
   BRICK_COUNT("FILE-98", MEANING, "Node count does not match the replica count"),
 
   NOT_MADE("FILE-99", MEANING, "Instance settings without a provider"),

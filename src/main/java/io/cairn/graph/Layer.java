@@ -531,6 +531,7 @@ public sealed interface Layer {
    * @param unit the unit name, as in {@code postgresql.service}
    * @param packages the packages that provide it; none if it is already installed
    * @param ready the readiness check; empty if an active unit is enough
+   * @param files its configuration files
    */
   record Service(
       LayerName name,
@@ -538,9 +539,11 @@ public sealed interface Layer {
       String unit,
       List<String> packages,
       Optional<Readiness> ready,
-      Optional<LayerName> yields)
+      Optional<LayerName> yields,
+      List<ServiceFile> files)
       implements Top {
     public Service {
+      files = List.copyOf(files);
       packages = List.copyOf(packages);
     }
 

@@ -78,7 +78,7 @@ public final class FileJournal implements Journal {
 
   private static void ended(ObjectNode entry, RunEvent.Ended ended) {
     entry.put("event", "ended").put("milliseconds", ended.took().toMillis());
-    boolean secret = ended.step().action() instanceof Action.Carry;
+    boolean secret = !(ended.step().action() instanceof Action.Run);
     switch (ended.result()) {
       case StepResult.Done(var reply) -> reply(entry.put("result", "done"), reply, secret);
       case StepResult.Refused(var guard, var reply) ->

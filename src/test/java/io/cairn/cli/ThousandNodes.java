@@ -164,6 +164,7 @@ final class ThousandNodes {
   private static String whole(ManagedFile file) {
     return switch (file.content()) {
       case ManagedFile.Content.Whole(var text) -> text;
+      case ManagedFile.Content.Verbatim(var text) -> text;
       case ManagedFile.Content.Block block ->
           block.begin() + "\n" + block.text() + block.end() + "\n";
       case ManagedFile.Content.Without _ -> "";

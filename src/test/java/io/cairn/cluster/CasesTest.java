@@ -3,14 +3,17 @@ package io.cairn.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
+import io.cairn.cluster.grammar.LocalFiles;
 import io.cairn.cluster.yaml.FileText;
 import io.cairn.cluster.yaml.Problem;
 import io.cairn.diagnostic.ProblemCode;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -33,7 +36,16 @@ public class CasesTest {
   }
 
   public static ParseResult parse(Path folder) throws IOException {
-    return ClusterFile.parse("cluster.yaml", text(folder));
+    return ClusterFile.parse(
+        "cluster.yaml", text(folder), Map.of(), name -> read(folder.resolve(name)));
+  }
+
+  private static LocalFiles.Result read(Path file) {
+    try {
+      return new LocalFiles.Bytes(ByteBuffer.wrap(Files.readAllBytes(file)));
+    } catch (IOException _) {
+      return new LocalFiles.Unreadable("there is no such file");
+    }
   }
 
   public static FileText text(Path folder) throws IOException {

@@ -2,6 +2,8 @@ package io.cairn.engine;
 
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
+import io.cairn.cluster.grammar.LocalFiles;
+import io.cairn.cluster.yaml.FileText;
 import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.fact.BlockDevices.Device;
 import io.cairn.engine.fact.FormerNames;
@@ -23,6 +25,7 @@ import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Reply;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,6 +49,11 @@ public final class Stack {
 
   /** A cluster of the two nodes n1 and n2 with these layers (the YAML below {@code layers:}). */
   public static Stack of(String layers) {
+    return of(layers, LocalFiles.NONE);
+  }
+
+  /** The same, with the files that its services name with {@code from}. */
+  public static Stack of(String layers, LocalFiles local) {
     String text =
         """
         cluster: test
@@ -59,12 +67,17 @@ public final class Stack {
         """
             + layers.indent(2)
             + "failover: manual\n";
-    return file(text);
+    return file(text, local);
   }
 
   /** The cluster that this file describes. */
   public static Stack file(String text) {
-    return switch (ClusterFile.parse("test.yaml", text)) {
+    return file(text, LocalFiles.NONE);
+  }
+
+  private static Stack file(String text, LocalFiles local) {
+    return switch (ClusterFile.parse(
+        "test.yaml", new FileText(text, StandardCharsets.UTF_8), Map.of(), local)) {
       case ParseResult.Parsed(var file) -> new Stack(file.cluster());
       case ParseResult.Rejected(var problems) ->
           throw new IllegalArgumentException(problems.toString());
@@ -349,6 +362,7 @@ public final class Stack {
     private static String written(ManagedFile file) {
       return switch (file.content()) {
         case ManagedFile.Content.Whole(var text) -> text;
+        case ManagedFile.Content.Verbatim(var text) -> text;
         case ManagedFile.Content.Block block ->
             block.begin() + "\n" + block.text() + block.end() + "\n";
         case ManagedFile.Content.Without _ -> "";

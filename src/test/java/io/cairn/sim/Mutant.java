@@ -38,6 +38,7 @@ final class Mutant {
         Effect.SAFE,
         step.intent(),
         step.why(),
+        step.diff(),
         List.of(),
         action,
         List.of(),

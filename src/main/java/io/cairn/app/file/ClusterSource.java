@@ -66,7 +66,10 @@ public final class ClusterSource {
   public ClusterFile parse(String text) {
     return accepted(
         ClusterFile.parse(
-            file.toString(), new FileText(text, StandardCharsets.UTF_8), provisioned));
+            file.toString(),
+            new FileText(text, StandardCharsets.UTF_8),
+            provisioned,
+            new NeighborFiles(file)));
   }
 
   private ClusterFile accepted(ParseResult result) {
@@ -78,7 +81,7 @@ public final class ClusterSource {
 
   /** The file or its errors; nothing is reported. */
   public ParseResult parsed() {
-    return ClusterFile.parse(file.toString(), content(), provisioned);
+    return ClusterFile.parse(file.toString(), content(), provisioned, new NeighborFiles(file));
   }
 
   /** Reports the problems, and returns the error that ends the command. */

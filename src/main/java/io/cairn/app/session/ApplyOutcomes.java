@@ -2,6 +2,7 @@ package io.cairn.app.session;
 
 import io.cairn.app.port.Reporter;
 import io.cairn.app.port.Result;
+import io.cairn.cluster.edit.FromEdit;
 import io.cairn.engine.Context;
 import io.cairn.engine.backup.BackupOperations;
 import io.cairn.engine.step.Step;
@@ -74,7 +75,7 @@ public final class ApplyOutcomes {
 
   /** Updates the copy of the cluster file that goes into backups, to rebuild a lost cluster. */
   public static Result store(String text, Context surveyed, Session session) {
-    List<Step> keep = BackupOperations.keep(text, surveyed);
+    List<Step> keep = BackupOperations.keep(FromEdit.inlined(text, surveyed.cluster()), surveyed);
     return Result.of(keep.isEmpty() || session.run(Plan.of(keep)));
   }
 }

@@ -140,7 +140,7 @@ final class ProgressDisplay implements AutoCloseable, Pausable {
     }
     if (verbose && event instanceof RunEvent.Ended(Step step, StepResult.Done(Reply reply), _)) {
       // a step that transfers a secret could print it
-      text.append(step.action() instanceof Action.Carry ? "" : ProgressText.output(step, reply));
+      text.append(step.action() instanceof Action.Run ? ProgressText.output(step, reply) : "");
     }
     return text.toString();
   }

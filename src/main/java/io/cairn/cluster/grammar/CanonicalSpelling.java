@@ -10,6 +10,7 @@ final class CanonicalSpelling {
   static String usual(TextRule rule, String text) {
     return switch (rule) {
       case MOUNT -> text.replaceFirst("/$", "");
+      case MODE -> text.length() == 3 ? "0" + text : text;
       case COMMAND -> text.replaceFirst("\n\\z", "");
       case READY -> ready(text.replaceFirst("\n\\z", ""));
       case READY_TIMEOUT -> text.replace(" ", "").replaceFirst("(?<=\\d)$", "s");

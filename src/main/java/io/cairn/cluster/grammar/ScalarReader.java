@@ -91,6 +91,7 @@ public final class ScalarReader {
           TextRule.READY_TIMEOUT,
           TextRule.OPENING,
           TextRule.PORT,
+          TextRule.MODE,
           TextRule.SIZE_OR_ZERO);
 
   /** Whether the YAML type of the value is one that the rule accepts. */

@@ -96,6 +96,7 @@ final class ServiceGrammar {
                   "none; the unit must already exist on each node",
                   "The packages that provide the unit.",
                   "[postgresql]"),
+              ServiceFileGrammar.KEY,
               ReadyGrammar.ready(
                   "ready as soon as the unit is active",
                   "The check runs on the node; without a host it connects to any local address that listens on the port.",
@@ -107,11 +108,12 @@ final class ServiceGrammar {
               "Service",
               """
               A systemd service from the distribution's packages, such as a database. It runs on the node
-              where its data is mounted. Configuration outside that file system stays local to each node.""",
+              where its data is mounted. Its `files` are the same on all nodes.""",
               List.of(
                   "Installs the packages on each node that may run the service, without starting it.",
                   "Mounts the file system before installing packages, so that their initial data is stored on it.",
                   "Disables the unit at boot and ties it to its data instead: started after the mount, stopped before the unmount.",
+                  "Writes its `files` before the first start. Validates a change, and reloads or restarts the service.",
                   "Creates the users of well-known packages with the same UID and GID on all nodes.",
                   "Compares the UIDs and GIDs that own the service's files across the nodes."),
               List.of(
@@ -147,6 +149,7 @@ final class ServiceGrammar {
         FieldValues.text(layer, "unit"),
         FieldValues.texts(layer, "packages"),
         ReadyGrammar.read(layer),
-        FieldValues.layer(layer, LayerGrammar.YIELDS));
+        FieldValues.layer(layer, LayerGrammar.YIELDS),
+        ServiceFileGrammar.read(layer));
   }
 }

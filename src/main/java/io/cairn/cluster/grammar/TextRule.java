@@ -8,6 +8,7 @@ import io.cairn.graph.LayerName;
 import io.cairn.graph.NetworkName;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.Readiness;
+import io.cairn.graph.ServiceFile;
 import io.cairn.graph.VolumeSize;
 import io.cairn.graph.net.HostKey;
 import io.cairn.graph.net.InterfaceName;
@@ -16,6 +17,7 @@ import io.cairn.graph.net.SshTarget;
 import io.cairn.graph.net.Subnet;
 import io.cairn.graph.unit.Percent;
 import io.cairn.graph.unit.Size;
+import java.nio.charset.StandardCharsets;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -174,6 +176,28 @@ public enum TextRule {
       "an absolute path, or one that begins with ~/, as in ~/.ssh/id_ed25519.pub",
       "~?(?:/[^\\u0000-\\u001f\\u007f/]+)+",
       _ -> true),
+  NODE_FILE(
+      "a file's path",
+      "an absolute path of letters, digits and . _ + @ -, in which one directory name may contain a *,"
+          + " as in /etc/postgresql/*/main/pg_hba.conf",
+      "(?!.*/\\.{1,2}(?:/|$))(?!.*\\*.*\\*)/[A-Za-z0-9_.+@-]+(?:/[A-Za-z0-9_.+@*-]+)*/[A-Za-z0-9_.+@-]+",
+      _ -> true),
+  LOCAL_FILE(
+      "a local file",
+      "a path relative to the cluster file, an absolute path, or one that begins with ~/",
+      "[^\\u0000-\\u001f\\u007f]+",
+      _ -> true),
+  CONTENT(
+      "a text",
+      "at most 256 KiB, without control characters other than tabs and line breaks",
+      "[^\\u0000-\\u0008\\u000b\\u000d-\\u001f\\u007f-\\u009f]*",
+      text -> text.getBytes(StandardCharsets.UTF_8).length <= ServiceFile.LARGEST),
+  ACCOUNT(
+      "a name",
+      "the name of a user or group, not its number, as in postgres",
+      "[A-Za-z_][A-Za-z0-9_.-]{0,31}",
+      _ -> true),
+  MODE("a mode", "three octal digits, as in \"0640\"", "0?[0-7]{3}", _ -> true),
   COMMAND("a command", "a command on one line", Patterns.LINE, _ -> true),
   REDFISH(
       "a Redfish resource",
@@ -376,6 +400,9 @@ public enum TextRule {
 
   /** The most characters that a text may have. */
   public int longest() {
+    if (this == CONTENT) {
+      return ServiceFile.LARGEST;
+    }
     return this == COMMAND || this == READY || this == HOST_KEY ? LONGEST_COMMAND : LONGEST;
   }
 
@@ -385,6 +412,7 @@ public enum TextRule {
       case NODE_NAME -> "node1";
       case NETWORK_NAME -> "lan";
       case LAYER_NAME -> "r0";
+      case NODE_FILE -> "/etc/app.conf";
       default -> "store1";
     };
   }

@@ -81,12 +81,12 @@ final class PageWriter {
     return switch (shape) {
       case Shape.Fields(var form) -> Optional.of(form);
       case Shape.OneOrMore(var form, var _) -> Optional.of(form);
+      case Shape.Named(var _, var value) -> within(value);
       case Shape.Text _,
           Shape.Choice _,
           Shape.Count _,
           Shape.Flag _,
           Shape.ListOf _,
-          Shape.Named _,
           Shape.OfType _,
           Shape.Over _,
           Shape.ByNode _ ->

@@ -163,6 +163,8 @@ public final class SchemaWriter {
     Map<String, Object> port = ordered("type", "integer", "minimum", 1, "maximum", 65_535);
     return switch (rule) {
       case READY, READY_TIMEOUT, OPENING, PORT -> Map.of("anyOf", List.of(port, text));
+      case MODE ->
+          Map.of("anyOf", List.of(ordered("type", "integer", "minimum", 0, "maximum", 777), text));
       case SIZE_OR_ZERO -> Map.of("anyOf", List.of(Map.of("const", 0), text));
       default -> text;
     };

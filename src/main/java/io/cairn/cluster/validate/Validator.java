@@ -35,6 +35,7 @@ public final class Validator {
     new ContainerChecks(draft, stack, problems).run();
     new ServiceChecks(draft, problems).run();
     new ExportChecks(draft, stack, problems).run();
+    new ServiceFileChecks(draft, problems).run();
     new ReadyChecks(draft, problems).run();
     new YieldChecks(draft, stack, problems).run();
     new VmChecks(draft, problems).run();

@@ -51,11 +51,16 @@ public record FileText(String text, Charset charset) {
     return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
   }
 
+  /** Whether the bytes were neither UTF-8 nor UTF-16. */
+  public boolean isGuessed() {
+    return charset.equals(WESTERN);
+  }
+
   /**
    * Reports a guessed encoding. A wrong guess changes letters, which is harmless only in comments.
    */
   public void check(Problems problems) {
-    if (!charset.equals(WESTERN)) {
+    if (!isGuessed()) {
       return;
     }
     int number = 0;

@@ -29,14 +29,16 @@ public final class YamlDocument {
 
   private static final int LARGEST = FileText.LARGEST;
 
-  /** The grammar needs 4; a bound keeps the composer, which recurses, from running out of stack. */
+  /** The grammar needs 5; a bound keeps the composer, which recurses, from running out of stack. */
   private static final int DEEPEST = 16;
 
+  private final String original;
   private final String text;
   private final Problems problems;
 
   /** The parsed text differs from the original only in whitespace, so positions match. */
   public YamlDocument(String text, Problems problems) {
+    this.original = text;
     this.text = text.length() > LARGEST ? text : Whitespace.plain(text);
     this.problems = problems;
   }
@@ -51,7 +53,8 @@ public final class YamlDocument {
       return Optional.empty();
     }
     try {
-      return isPlain() ? single() : Optional.empty();
+      ContentScalars contents = new ContentScalars();
+      return isPlain(contents) ? single(contents.restored(text, original)) : Optional.empty();
     } catch (MarkedYamlEngineException e) {
       if (!problems.haveErrors()) {
         problems.add(invalid(e));
@@ -79,7 +82,7 @@ public final class YamlDocument {
   /**
    * Whether the document is shallow enough for the recursive composer, and has only plain values.
    */
-  private boolean isPlain() {
+  private boolean isPlain(ContentScalars contents) {
     List<String> open = new ArrayList<>();
     AliasExpansion expansion = new AliasExpansion();
     boolean plain = true;
@@ -96,7 +99,7 @@ public final class YamlDocument {
         problems.add(problem.get());
         return false;
       }
-      if (event instanceof ScalarEvent word) {
+      if (!contents.accept(event) && event instanceof ScalarEvent word) {
         Optional<Problem> odd =
             Lookalikes.in(word.getValue())
                 .map(found -> odd(found, SourceSpan.at(word.getStartMark())));
@@ -150,9 +153,9 @@ public final class YamlDocument {
         .saw(Problems.quote(tag), "the value without a tag; quote it to make it a string");
   }
 
-  private Optional<Node> single() {
+  private Optional<Node> single(String restored) {
     List<Node> documents = new ArrayList<>();
-    new Compose(settings()).composeAllFromString(text).forEach(documents::add);
+    new Compose(settings()).composeAllFromString(restored).forEach(documents::add);
     documents.removeIf(YamlDocument::isNothing);
     if (documents.isEmpty()) {
       problems.add(

@@ -249,7 +249,9 @@ public final class BackupOperations {
 
   /** Stores the cluster file on the nodes, which include it in their backups. */
   public static List<Step> keep(String text, Context context) {
-    ManagedFile file = ManagedFile.whole(BackupPlanner.CLUSTER_FILE, "\n" + text).withMode("0600");
+    ManagedFile file =
+        ManagedFile.verbatim(BackupPlanner.CLUSTER_FILE, ManagedFile.HEADER + "\n" + text)
+            .withMode("0600");
     return context.cluster().nodes().keySet().stream()
         .filter(node -> context.facts(node).filter(facts -> !file.isIn(facts)).isPresent())
         .filter(

@@ -8,6 +8,7 @@ import io.cairn.graph.net.Endpoint;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -119,6 +120,11 @@ public final class ReadinessProbe {
    */
   public static String await(Layer.Top layer, String test) {
     long declared = layer.ready().map(ready -> ready.timeout().toSeconds()).orElse(0L);
+    return await(layer, test, Duration.ofSeconds(Math.max(START_TIMEOUT, declared)));
+  }
+
+  /** Like {@link #await(Layer.Top, String)}, with that limit for the time without an answer. */
+  public static String await(Layer.Top layer, String test, Duration limit) {
     return Script.of(
             """
             IFS=. read -r began _ < /proc/uptime
@@ -136,7 +142,7 @@ public final class ReadinessProbe {
             done""")
         .withShell("test", test)
         .withShell("startingStatus", STARTING)
-        .withShell("startTimeout", Math.max(START_TIMEOUT, declared))
+        .withShell("startTimeout", limit.toSeconds())
         .withShell("recoveryTimeout", RECOVERY_TIMEOUT)
         .withShell("layer", layer.name())
         .text();

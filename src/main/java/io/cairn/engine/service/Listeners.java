@@ -62,8 +62,8 @@ record Listeners(Layer.Service layer, Cluster cluster) {
                 cluster.floatingIp(layer).orElseThrow() + ", or all addresses")
             .because(
                 "Clients on other machines are refused.",
-                "Change that on every node (PostgreSQL: listen_addresses, MariaDB: bind-address, Redis: bind), and restart"
-                    + " the service. If loopback is meant, write 'ready: localhost:PORT'."));
+                "Set that in the service's 'files', with 'restart: true' (PostgreSQL: listen_addresses, MariaDB: bind-address,"
+                    + " Redis: bind). If loopback is meant, write 'ready: localhost:PORT'."));
   }
 
   private static boolean isLoopback(String address) {

@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The engine for services from the distribution's packages. */
 public final class ServiceEngine implements Activatable, Workload, NodeLifecycle, Monitored {
@@ -149,7 +150,11 @@ public final class ServiceEngine implements Activatable, Workload, NodeLifecycle
   @Override
   public List<Finding> check(Context context) {
     return ServiceProbes.only(context.cluster().bottomUp()).stream()
-        .flatMap(layer -> new ServiceStates(layer, context).findings().stream())
+        .flatMap(
+            layer ->
+                Stream.concat(
+                    new ServiceStates(layer, context).findings().stream(),
+                    new FileRules(layer, context).findings().stream()))
         .toList();
   }
 

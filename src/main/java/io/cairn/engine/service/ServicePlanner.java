@@ -38,6 +38,7 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
     if (!seen.missing().isEmpty()) {
       steps.add(install(seen.missing()));
     }
+    steps.addAll(new FilePlanner(layer, node, context).steps(facts));
     register(facts, seen).ifPresent(steps::add);
     if (isWanted() && !seen.isUp()) {
       steps.add(start("the service does not run"));
@@ -54,6 +55,10 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
   }
 
   private Condition installed() {
+    return installed(layer, node);
+  }
+
+  static Condition installed(Layer.Service layer, NodeName node) {
     return new Condition(layer.name() + " installed on " + node);
   }
 
@@ -152,6 +157,8 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
             .says("Make " + layer.unit() + " depend on its data", String.join("; ", why))
             .runs(commands)
             .needs(Condition.node("packages", node), installed())
+            // one of the files may be the unit itself
+            .needs(layer.files().isEmpty() ? List.of() : List.of(FilePlanner.written(layer, node)))
             .provides(Condition.ready(layer.name(), node))
             .build());
   }

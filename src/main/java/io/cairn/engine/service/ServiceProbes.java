@@ -25,6 +25,9 @@ final class ServiceProbes {
     for (Layer.Service layer : only(cluster.bottomUpOn(node))) {
       probes.add(Probe.file(ServiceUnit.path(layer)));
       probes.add(new Probe(service(layer), script(layer, cluster), List.of(layer.unit())));
+      if (!layer.files().isEmpty()) {
+        probes.add(FileFacts.probe(layer));
+      }
     }
     if (ServiceRestoreCheck.isOn(node, cluster)) {
       probes.add(ServiceRestoreCheck.file().probe());

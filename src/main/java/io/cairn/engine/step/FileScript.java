@@ -41,6 +41,7 @@ final class FileScript {
     script.append("( umask 077; : > ").append(beside).append(" )\n");
     switch (file.content()) {
       case ManagedFile.Content.Whole(var text) -> hereDocument(script, text, "> " + beside);
+      case ManagedFile.Content.Verbatim(var text) -> printed(script, text, beside);
       case ManagedFile.Content.Block block -> {
         script.append("if [ -e ").append(path).append(" ]; then\n");
         script.append(rest(block, path, beside)).append("fi\n");
@@ -94,6 +95,24 @@ final class FileScript {
     script.append("if ! ").append(Shell.join(argv)).append(" > /dev/null; then ");
     script.append("echo 'validation failed for the new ").append(file.path());
     script.append("; the old file is kept' >&2; rm -f ").append(beside).append("; exit 1; fi\n");
+  }
+
+  // Not a here-document: dash 0.5.12 drops a byte from a line that begins like the delimiter and
+  // goes on with a non-ASCII letter. Each line is indented, because the whole script travels in
+  // one.
+  private static void printed(StringBuilder script, String text, String file) {
+    int end = text.lastIndexOf('\n') + 1;
+    if (end > 0) {
+      script.append("printf '%s\\n'");
+      for (String line : text.substring(0, end - 1).split("\n", -1)) {
+        script.append(" \\\n  ").append(Shell.quote(line));
+      }
+      script.append(" >> ").append(file).append('\n');
+    }
+    if (end < text.length()) {
+      script.append("printf %s ").append(Shell.quote(text.substring(end)));
+      script.append(" >> ").append(file).append('\n');
+    }
   }
 
   private static void hereDocument(StringBuilder script, String text, String redirection) {

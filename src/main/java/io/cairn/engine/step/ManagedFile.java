@@ -44,6 +44,9 @@ public record ManagedFile(String path, String mode, Content content, List<String
     /** The whole file. */
     record Whole(String text) implements Content {}
 
+    /** The whole file, byte for byte: a text of the user's, in which nothing is substituted. */
+    record Verbatim(String text) implements Content {}
+
     /** The lines between two markers; the rest of the file is left unchanged. */
     record Block(String id, String text) implements Content {
       /** The line before the block. */
@@ -64,6 +67,11 @@ public record ManagedFile(String path, String mode, Content content, List<String
   /** A whole file with Cairn's header, mode 0644, without a parser to check it. */
   public static ManagedFile whole(String path, String text) {
     return new ManagedFile(path, "0644", new Content.Whole(HEADER + text), List.of());
+  }
+
+  /** A whole file with exactly that text, mode 0644. */
+  public static ManagedFile verbatim(String path, String text) {
+    return new ManagedFile(path, "0644", new Content.Verbatim(text), List.of());
   }
 
   /** A marked block of a file, mode 0644. */
@@ -111,6 +119,7 @@ public record ManagedFile(String path, String mode, Content content, List<String
   private boolean isIn(String existing) {
     return switch (content) {
       case Content.Whole(var text) -> existing.equals(text);
+      case Content.Verbatim(var text) -> existing.equals(text);
       case Content.Block block ->
           existing.contains(block.begin() + "\n" + block.text() + block.end() + "\n");
       case Content.Without(var block) -> !existing.contains(block.begin() + "\n");
@@ -123,7 +132,7 @@ public record ManagedFile(String path, String mode, Content content, List<String
 
   String shown() {
     return switch (content) {
-      case Content.Whole _ -> "write " + path + " (mode " + mode + ")";
+      case Content.Whole _, Content.Verbatim _ -> "write " + path + " (mode " + mode + ")";
       case Content.Block block -> "write the block '" + block.id() + "' in " + path;
       case Content.Without(var block) -> "remove the block '" + block.id() + "' from " + path;
     };
@@ -133,6 +142,7 @@ public record ManagedFile(String path, String mode, Content content, List<String
   public String text() {
     return switch (content) {
       case Content.Whole(var text) -> text;
+      case Content.Verbatim(var text) -> text;
       case Content.Block(_, var text) -> text;
       case Content.Without _ -> "";
     };

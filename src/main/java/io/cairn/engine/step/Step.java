@@ -2,6 +2,7 @@ package io.cairn.engine.step;
 
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.ServiceFile;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -16,6 +17,7 @@ import java.util.TreeSet;
  * @param id {@code subject/verb@node}, unique in a plan
  * @param intent one sentence: what it does
  * @param why the observation that requires the step
+ * @param diff the changes to the user's files, as lines to show: a heading begins with a slash
  * @param guards must hold on the node in the same script, immediately before it acts
  * @param checks must hold there immediately after
  * @param needs runs after every step that provides one of these
@@ -28,6 +30,7 @@ public record Step(
     Effect effect,
     String intent,
     String why,
+    List<String> diff,
     List<Guard> guards,
     Action action,
     List<Guard> checks,
@@ -36,6 +39,7 @@ public record Step(
 
   /** Copies the lists, and refuses a destructive step without a guard. */
   public Step {
+    diff = List.copyOf(diff);
     guards = List.copyOf(guards);
     checks = List.copyOf(checks);
     needs = Set.copyOf(needs);
@@ -51,6 +55,7 @@ public record Step(
     return switch (action) {
       case Action.Run(var commands) -> commands;
       case Action.Carry(_, _, var write) -> List.of(write);
+      case Action.Upload(_, var write) -> List.of(write);
     };
   }
 
@@ -64,6 +69,7 @@ public record Step(
         effect,
         intent,
         why,
+        diff,
         guards,
         action,
         checks,
@@ -96,6 +102,7 @@ public record Step(
     private Effect effect = Effect.SAFE;
     private String intent = "";
     private String why = "";
+    private List<String> diff = List.of();
     private final List<Guard> guards = new ArrayList<>();
     private final List<Command> commands = new ArrayList<>();
     private Optional<Action> carried = Optional.empty();
@@ -115,6 +122,12 @@ public record Step(
     public Builder says(String intent, String why) {
       this.intent = intent;
       this.why = why;
+      return this;
+    }
+
+    /** Sets the changes to the user's files. */
+    public Builder diff(List<String> lines) {
+      this.diff = lines;
       return this;
     }
 
@@ -150,6 +163,12 @@ public record Step(
     /** Makes the step copy a secret from another node. */
     public Builder carries(NodeName from, Command read, Command write) {
       carried = Optional.of(new Action.Carry(from, read, write));
+      return this;
+    }
+
+    /** Makes the step copy a secret from the workstation. */
+    public Builder uploads(ServiceFile secret, Command write) {
+      carried = Optional.of(new Action.Upload(secret, write));
       return this;
     }
 
@@ -189,6 +208,7 @@ public record Step(
           effect,
           intent,
           why,
+          diff,
           guards,
           carried.orElseGet(() -> new Action.Run(commands)),
           checks,

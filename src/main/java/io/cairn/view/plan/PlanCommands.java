@@ -69,6 +69,7 @@ final class PlanCommands {
             + screen.paint(PlanText.ink(step), head)
             + screen.paint(Color.STRONG, step.intent()));
     text(lines, "why", step.why());
+    labelled(lines, "diff", PlanText.diff(step, screen));
     text(lines, "after", after(step, plan, numbers));
     text(lines, "effect", effect(step.effect()));
     guards(lines, "only if", step.guards());
@@ -104,6 +105,10 @@ final class PlanCommands {
     switch (action) {
       case Action.Run(var commands) ->
           labelled(lines, "run", commands.stream().map(this::shell).flatMap(List::stream).toList());
+      case Action.Upload upload -> {
+        text(lines, "upload", "the secret in " + upload.from() + ", which Cairn does not show:");
+        labelled(lines, "", prompt("$ ", upload.write()));
+      }
       case Action.Carry(var from, var read, var write) -> {
         text(lines, "carry", "a secret from " + from + ", which Cairn neither shows nor stores:");
         labelled(lines, "", prompt(from + " $ ", read));

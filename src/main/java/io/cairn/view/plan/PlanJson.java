@@ -114,6 +114,9 @@ public final class PlanJson {
         .put("effect", Json.word(step.effect()))
         .put("intent", step.intent())
         .put("why", step.why());
+    if (!step.diff().isEmpty()) {
+      json.set("diff", Json.texts(step.diff()));
+    }
     json.set("after", Json.texts(new TreeSet<>(plan.after(step.id()))));
     json.set("needs", Json.texts(new TreeSet<>(step.needs())));
     json.set("provides", Json.texts(new TreeSet<>(step.provides())));
@@ -130,6 +133,8 @@ public final class PlanJson {
   private static void action(ObjectNode json, Action action) {
     switch (action) {
       case Action.Run(var commands) -> json.set("run", Json.array(commands, PlanJson::command));
+      case Action.Upload upload ->
+          json.putObject("upload").put("from", upload.from()).set("write", command(upload.write()));
       case Action.Carry(var from, var read, var write) -> {
         ObjectNode carry = json.putObject("carry").put("from", from.text());
         carry.set("read", command(read));
@@ -150,6 +155,7 @@ public final class PlanJson {
     ObjectNode json = Json.object().put("path", file.path()).put("mode", file.mode());
     switch (file.content()) {
       case ManagedFile.Content.Whole(var text) -> json.put("text", text);
+      case ManagedFile.Content.Verbatim(var text) -> json.put("text", text);
       case ManagedFile.Content.Block(var id, var text) -> json.put("block", id).put("text", text);
       case ManagedFile.Content.Without(var block) -> json.put("without", block.id());
     }

@@ -15,10 +15,12 @@ import io.cairn.view.terminal.Prose;
 import io.cairn.view.terminal.Screen;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -90,7 +92,13 @@ public final class PlanText {
         .forEach(
             (subject, steps) -> {
               lines.add(heading(subject));
-              StepFold.of(steps.stream()).forEach(fold -> lines.addAll(stepLines(fold)));
+              Set<List<String>> shown = new HashSet<>();
+              for (StepFold fold : StepFold.of(steps.stream())) {
+                lines.addAll(stepLines(fold));
+                if (shown.add(fold.first().diff())) {
+                  diff(fold.first(), screen).forEach(line -> lines.add(INDENT.repeat(3) + line));
+                }
+              }
             });
     if (!lines.isEmpty()) {
       lines.add("");
@@ -166,6 +174,21 @@ public final class PlanText {
         .map(line -> screen.paint(Color.FAINT, " ".repeat(between.length()) + line))
         .forEach(texts::add);
     return hang(painted, texts, indent);
+  }
+
+  /** The step's changes to files. Their lines are not wrapped, since line breaks matter in them. */
+  static List<String> diff(Step step, Screen screen) {
+    return step.diff().stream()
+        .map(
+            line ->
+                line.startsWith("/")
+                    ? line
+                    : screen.paint(
+                        line.startsWith("+")
+                            ? Color.GOOD
+                            : line.startsWith("-") ? Color.BAD : Color.FAINT,
+                        INDENT + line))
+        .toList();
   }
 
   private static List<String> hang(String head, List<String> texts, int indent) {

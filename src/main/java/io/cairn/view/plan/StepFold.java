@@ -15,13 +15,15 @@ import java.util.stream.Stream;
 
 /** Identical steps on several nodes, in plan order, folded into one line of a plan. */
 public record StepFold(List<Step> steps) {
-  private record Key(Subject subject, PlanSymbol mark, Effect effect, String intent) {}
+  private record Key(
+      Subject subject, PlanSymbol mark, Effect effect, String intent, List<String> diff) {}
 
   public static List<StepFold> of(Stream<Step> steps) {
     Map<Key, List<Step>> folded =
         steps.collect(
             Collectors.groupingBy(
-                step -> new Key(step.subject(), step.mark(), step.effect(), step.intent()),
+                step ->
+                    new Key(step.subject(), step.mark(), step.effect(), step.intent(), step.diff()),
                 LinkedHashMap::new,
                 Collectors.toList()));
     return folded.values().stream().map(StepFold::new).toList();

@@ -1,0 +1,179 @@
+package io.cairn.engine.service;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.readiness.ReadinessProbe;
+import io.cairn.engine.readiness.ReadyState;
+import io.cairn.engine.service.FileFacts.Activation;
+import io.cairn.engine.step.Command;
+import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.PlanSymbol;
+import io.cairn.engine.step.Step;
+import io.cairn.engine.systemd.MemberUnits;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import io.cairn.graph.ServiceFile;
+import io.cairn.graph.unit.Plural;
+import io.cairn.shell.Script;
+import io.cairn.shell.Shell;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The planner for a service's {@code files} on one node.
+ *
+ * <p>The nodes that run the service go first, one at a time: they validate the files, and prove
+ * them by a reload. A standby cannot do either without the data, and gets only proven files, so
+ * that a failover never meets a configuration that has already failed.
+ */
+record FilePlanner(Layer.Service layer, NodeName node, Context context) {
+  /** The service's files are in place on the node. */
+  static Condition written(Layer.Service layer, NodeName node) {
+    return new Condition(layer.name() + " configured on " + node);
+  }
+
+  List<Step> steps(NodeFacts facts) {
+    FileChanges changes = FileChanges.of(layer, facts);
+    if (changes.isNothing()) {
+      return List.of();
+    }
+    List<Step> steps = new ArrayList<>();
+    changes.files().stream().filter(ServiceFile::isSecret).map(this::upload).forEach(steps::add);
+    steps.add(write(changes, ServiceFacts.of(layer, facts)));
+    return steps;
+  }
+
+  private List<NodeName> active() {
+    return context.activeOn(layer).stream()
+        .filter(each -> context.facts(each).isPresent())
+        .toList();
+  }
+
+  private List<Condition> prerequisites() {
+    List<Condition> needs = new ArrayList<>();
+    needs.add(Condition.node("packages", node));
+    needs.add(ServicePlanner.installed(layer, node));
+    active().stream()
+        .takeWhile(other -> !other.equals(node))
+        .forEach(other -> needs.add(written(layer, other)));
+    if (active().contains(node)) {
+      context
+          .cluster()
+          .lowerLayers(layer)
+          .forEach(lower -> needs.add(Condition.active(lower.name(), node)));
+    }
+    return needs;
+  }
+
+  /** In memory, so that no copy of a secret stays on a disk. */
+  private String stage() {
+    return "/run/cairn/files/" + layer.unit();
+  }
+
+  private String staged(ServiceFile file) {
+    return stage() + "/" + layer.files().indexOf(file);
+  }
+
+  private Condition uploaded() {
+    return new Condition(layer.name() + " has its secrets on " + node);
+  }
+
+  private Step upload(ServiceFile file) {
+    return Step.layer(layer.name(), "secret-" + layer.files().indexOf(file), node)
+        .says("Upload the secret for " + file.path(), "the node does not have it as declared")
+        .uploads(
+            file,
+            Command.script(
+                "mkdir -p %1$s\nchmod 700 %1$s\nbase64 --decode > %2$s"
+                    .formatted(Shell.quote(stage()), Shell.quote(staged(file)))))
+        .needs(prerequisites())
+        .provides(uploaded())
+        .build();
+  }
+
+  private Step write(FileChanges changes, ServiceFacts service) {
+    // a service that does not answer has nothing to lose, and a reload may not reach it
+    boolean answers = service.ready().kind() != ReadyState.Kind.NO_ANSWER;
+    Optional<Activation> activation =
+        Optional.of(changes.needsRestart() || !answers ? Activation.RESTART : Activation.RELOAD)
+            .filter(_ -> service.isUp() && active().contains(node));
+    return Step.layer(layer.name(), "files", node)
+        .says(
+            intent(changes, activation),
+            changes.files().isEmpty() ? "an earlier apply was interrupted" : "not as declared")
+        .mark(changes.createsAll() ? PlanSymbol.CREATE : PlanSymbol.CHANGE)
+        .effect(
+            activation.equals(Optional.of(Activation.RESTART)) ? Effect.DISRUPTIVE : Effect.SAFE)
+        .diff(changes.diff())
+        .runs(changes.files().stream().filter(file -> !file.isSecret()).map(this::staging).toList())
+        .runs(Command.script(script(changes, activation, answers)))
+        .needs(prerequisites())
+        .needs(uploaded())
+        .provides(written(layer, node), Condition.ready(layer.name(), node))
+        .build();
+  }
+
+  private String intent(FileChanges changes, Optional<Activation> activation) {
+    String files =
+        changes.files().isEmpty()
+            ? "Finish the change of the files"
+            : "Write " + Plural.of(changes.files().size(), "configuration file");
+    return files + activation.map(kind -> ", and " + kind.word() + " " + layer.unit()).orElse("");
+  }
+
+  private Command staging(ServiceFile file) {
+    return Command.put(
+        ManagedFile.verbatim(staged(file), file.text().orElseThrow()).withMode("0600"));
+  }
+
+  private String script(FileChanges changes, Optional<Activation> activation, boolean answers) {
+    List<String> calls = new ArrayList<>();
+    for (ServiceFile file : changes.files()) {
+      ServiceFile.Permissions wanted = file.permissions();
+      calls.add(
+          Shell.join(
+              List.of(
+                  "add",
+                  staged(file),
+                  wanted.owner() + ":" + wanted.group(),
+                  wanted.mode(),
+                  file.path())));
+    }
+    if (active().isEmpty() || active().contains(node)) {
+      // also those of unchanged files: one file may include another
+      layer.files().stream()
+          .flatMap(file -> file.validate().stream())
+          .distinct()
+          .forEach(command -> calls.add(Shell.join(List.of("validate", command))));
+    }
+    calls.add(
+        Shell.join(
+            List.of(
+                "commit",
+                activation.map(Activation::word).orElse("none"),
+                answers ? "undo" : "keep")));
+    return Script.resource(FilePlanner.class, "write-files.sh")
+        .withoutFinalNewline()
+        .with("stage", stage())
+        .with("marker", FileFacts.marker(layer))
+        .with("unit", layer.unit())
+        .with("below", ServiceUnit.below(layer, context.cluster()))
+        .with("replaced", ManagedFile.BACKUPS)
+        .withShell("hasSecret", layer.files().stream().anyMatch(ServiceFile::isSecret))
+        .withShell("touchesUnits", changes.touchesUnits() || changes.files().isEmpty())
+        .withShell("resolve", FileFacts.RESOLVE)
+        .withShell("members", MemberUnits.of("\"$unit\""))
+        .withShell("await", activation.flatMap(_ -> await()).orElse(":"))
+        .withShell("calls", String.join("\n", calls))
+        .text();
+  }
+
+  /** No longer than Pacemaker's monitor waits, so that the undo comes before a failover. */
+  private Optional<String> await() {
+    return ReadinessProbe.test(layer, context.cluster())
+        .map(test -> ReadinessProbe.await(layer, test, layer.ready().orElseThrow().timeout()));
+  }
+}
