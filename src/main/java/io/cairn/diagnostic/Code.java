@@ -290,6 +290,8 @@ public enum Code implements MessageCode {
   SERVICE_NOT_LISTENING("SERVICE-02", "A service does not listen on its floating IP"),
   SERVICE_FILE_UNKNOWN("SERVICE-03", "The text of a missing configuration file is unknown"),
   SERVICE_FILE_HAS_NO_PLACE("SERVICE-04", "A configuration file has no place on the node"),
+  SERVICE_PACKAGES_DIFFER("SERVICE-05", "A service's packages differ between nodes"),
+  SERVICE_CONFIGURATION_DIFFERS("SERVICE-06", "A service's configuration differs between nodes"),
 
   SNAP_FAILED("SNAP-01", "Scheduled snapshot failed"),
   SNAP_OVERDUE("SNAP-02", "No snapshot for three periods");

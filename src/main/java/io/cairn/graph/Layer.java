@@ -532,6 +532,7 @@ public sealed interface Layer {
    * @param packages the packages that provide it; none if it is already installed
    * @param ready the readiness check; empty if an active unit is enough
    * @param files its configuration files
+   * @param nodeSpecific the files and directories that are meant to differ between its nodes
    */
   record Service(
       LayerName name,
@@ -540,10 +541,12 @@ public sealed interface Layer {
       List<String> packages,
       Optional<Readiness> ready,
       Optional<LayerName> yields,
-      List<ServiceFile> files)
+      List<ServiceFile> files,
+      List<String> nodeSpecific)
       implements Top {
     public Service {
       files = List.copyOf(files);
+      nodeSpecific = List.copyOf(nodeSpecific);
       packages = List.copyOf(packages);
     }
 

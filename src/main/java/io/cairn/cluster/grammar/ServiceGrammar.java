@@ -97,6 +97,12 @@ final class ServiceGrammar {
                   "The packages that provide the unit.",
                   "[postgresql]"),
               ServiceFileGrammar.KEY,
+              Key.optional(
+                  "node-specific",
+                  new Shape.ListOf(TextRule.NODE_FILE),
+                  "none",
+                  "The files and directories below /etc that are meant to differ between the nodes, so that `status` does not warn about them.",
+                  "[/etc/mysql/conf.d/server-id.cnf]"),
               ReadyGrammar.ready(
                   "ready as soon as the unit is active",
                   "The check runs on the node; without a host it connects to any local address that listens on the port.",
@@ -115,7 +121,7 @@ final class ServiceGrammar {
                   "Disables the unit at boot and ties it to its data instead: started after the mount, stopped before the unmount.",
                   "Writes its `files` before the first start. Validates a change, and reloads or restarts the service.",
                   "Creates the users of well-known packages with the same UID and GID on all nodes.",
-                  "Compares the UIDs and GIDs that own the service's files across the nodes."),
+                  "Compares the nodes: the UIDs and GIDs that own the service's data, its package versions, and its configuration below /etc."),
               List.of(
                   "A local file system that exists on several nodes.",
                   "A mount point that already contains files, for example from an earlier installation: move them away first,"
@@ -150,6 +156,7 @@ final class ServiceGrammar {
         FieldValues.texts(layer, "packages"),
         ReadyGrammar.read(layer),
         FieldValues.layer(layer, LayerGrammar.YIELDS),
-        ServiceFileGrammar.read(layer));
+        ServiceFileGrammar.read(layer),
+        FieldValues.texts(layer, "node-specific"));
   }
 }

@@ -56,6 +56,7 @@ final class ServiceProbes {
       script.append(new ServiceTriggers(layer, cluster).probe());
     }
     script.append(new Listeners(layer, cluster).probe());
+    script.append(Drift.probe(layer));
     script.append(Ids.probe(layer, ServiceUnit.mounts(layer, cluster)));
     return script.toString();
   }

@@ -112,7 +112,10 @@ record ServiceStates(Layer.Service layer, Context context) {
 
   private LayerState state(
       NodeName node, Health health, Activity activity, String detail, List<Finding> findings) {
-    return new LayerState(layer.name(), node, health, activity, detail, Optional.empty(), findings);
+    List<Finding> all =
+        Stream.concat(findings.stream(), new Drift(layer, context).findings(node).stream())
+            .toList();
+    return new LayerState(layer.name(), node, health, activity, detail, Optional.empty(), all);
   }
 
   List<Finding> findings() {
