@@ -28,6 +28,11 @@ public record FailOver(
 
   public Feasibility dryRun() {
     try (Session session = invocation.reading()) {
+      Optional<Feasibility> address =
+          new MoveAddress(session).plan(session.layer(layer), session.node(node));
+      if (address.isPresent()) {
+        return address.get();
+      }
       Cluster cluster = session.cluster();
       return switch (plan(session)) {
         case ManualFailover.Prospect.AlreadyThere(var base, var there) ->
@@ -50,6 +55,11 @@ public record FailOver(
   public Result run() {
     long begun = System.nanoTime();
     try (Session session = invocation.changing("cairn failover " + layer + " " + node)) {
+      Optional<Feasibility> address =
+          new MoveAddress(session).plan(session.layer(layer), session.node(node));
+      if (address.isPresent()) {
+        return new MoveAddress(session).run(address.get(), invocation);
+      }
       return switch (plan(session)) {
         case ManualFailover.Prospect.AlreadyThere(var base, var there) -> {
           session.say(new Feasibility.AlreadyThere(session.cluster(), base.name(), there).text());

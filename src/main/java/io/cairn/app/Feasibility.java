@@ -1,6 +1,7 @@
 package io.cairn.app;
 
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
 import io.cairn.plan.Plan;
@@ -23,7 +24,10 @@ public sealed interface Feasibility {
   /** The stack is already active on that node. */
   record AlreadyThere(Cluster cluster, LayerName base, NodeName node) implements Feasibility {
     public String text() {
-      return base + " is primary on " + node + " already; nothing was done.";
+      return base
+          + (cluster.layer(base) instanceof Layer.Address ? " is on " : " is primary on ")
+          + node
+          + " already; nothing was done.";
     }
   }
 

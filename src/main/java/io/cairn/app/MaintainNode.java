@@ -57,7 +57,8 @@ public record MaintainNode(Invocation invocation, String name, boolean offline) 
         return moved;
       }
     }
-    return Result.of(standby(session, node, true));
+    Result addresses = new MoveAddress(session).evacuate(node, context);
+    return addresses == Result.DONE ? Result.of(standby(session, node, true)) : addresses;
   }
 
   private static Result moveAway(

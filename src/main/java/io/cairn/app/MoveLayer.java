@@ -10,11 +10,17 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.operate.Move;
+import java.util.Optional;
 
 /** {@code cairn move}: the planned switchover of a DRBD resource and its stack. */
 public record MoveLayer(Invocation invocation, String layer, String node, boolean offline) {
   public Feasibility dryRun() {
     try (Session session = invocation.reading()) {
+      Optional<Feasibility> address =
+          new MoveAddress(session).plan(session.layer(layer), session.node(node));
+      if (address.isPresent()) {
+        return address.get();
+      }
       Cluster cluster = session.cluster();
       return switch (plan(session)) {
         case Move.Prospect.AlreadyThere(var base, var there) ->
@@ -34,6 +40,11 @@ public record MoveLayer(Invocation invocation, String layer, String node, boolea
 
   public Result run() {
     try (Session session = invocation.changing("cairn move " + layer + " " + node)) {
+      Optional<Feasibility> address =
+          new MoveAddress(session).plan(session.layer(layer), session.node(node));
+      if (address.isPresent()) {
+        return new MoveAddress(session).run(address.get(), invocation);
+      }
       return switch (plan(session)) {
         case Move.Prospect.AlreadyThere(var base, var there) -> {
           session.say(new Feasibility.AlreadyThere(session.cluster(), base.name(), there).text());

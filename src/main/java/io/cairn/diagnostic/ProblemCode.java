@@ -116,6 +116,7 @@ public enum ProblemCode implements MessageCode {
   CONTENT_TWICE("FILE-142", MEANING, "File with two sources"),
   SECRET_IN_FILE("FILE-143", MEANING, "Secret in the cluster file"),
   FILE_PLACE("FILE-144", MEANING, "Path cannot hold a service's file"),
+  SERVICE_PLACEMENT("FILE-145", MEANING, "Service cannot be placed like that"),
 
   BRICK_COUNT("FILE-98", MEANING, "Node count does not match the replica count"),
 

@@ -51,7 +51,7 @@ public sealed interface Below {
     }
   }
 
-  /** No {@code over}: the devices of an existing volume group or array need not be declared. */
+  /** No {@code over}: an existing volume group or array, or a service without storage. */
   record Undeclared() implements Local {
     @Override
     public List<Ground> grounds() {

@@ -289,6 +289,12 @@ public final class Cluster {
     return mobility(layer) instanceof Mobility.Shared;
   }
 
+  /** Whether the layer depends only on services, which then run on all their nodes. */
+  public boolean isWithoutStorage(Layer layer) {
+    return downFrom(layer).stream()
+        .allMatch(each -> each instanceof Layer.Service || each instanceof Layer.Address);
+  }
+
   /** The resource that has priority: the layer is stopped where that resource is active. */
   public Optional<Layer.Drbd> yieldsTo(Layer layer) {
     return layer instanceof Layer.Top top

@@ -526,7 +526,8 @@ public sealed interface Layer {
   }
 
   /**
-   * A systemd service, which runs where the layers below are active.
+   * A systemd service, which runs where the layers below are active. Without any, it runs on all
+   * its declared nodes.
    *
    * @param unit the unit name, as in {@code postgresql.service}
    * @param packages the packages that provide it; none if it is already installed
@@ -537,6 +538,7 @@ public sealed interface Layer {
   record Service(
       LayerName name,
       Below over,
+      List<NodeName> declaredNodes,
       String unit,
       List<String> packages,
       Optional<Readiness> ready,
@@ -545,6 +547,7 @@ public sealed interface Layer {
       List<String> nodeSpecific)
       implements Top {
     public Service {
+      declaredNodes = List.copyOf(declaredNodes);
       files = List.copyOf(files);
       nodeSpecific = List.copyOf(nodeSpecific);
       packages = List.copyOf(packages);

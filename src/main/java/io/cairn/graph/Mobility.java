@@ -15,7 +15,7 @@ public sealed interface Mobility {
   /**
    * A shared layer: active on several nodes at once, with the same data.
    *
-   * @param base the resource that holds the data; empty for GlusterFS
+   * @param base the resource that holds the data; empty for GlusterFS, and without storage
    */
   record Shared(Optional<Layer.Drbd> base) implements Mobility {}
 
@@ -37,6 +37,7 @@ public sealed interface Mobility {
     return switch (layer) {
       case Layer.Drbd drbd -> drbd.isShared() ? new Shared(Optional.of(drbd)) : new MovesWith(drbd);
       case Layer.Gluster _ -> new Shared(Optional.empty());
+      case Layer.Service _ when lower.isEmpty() -> new Shared(Optional.empty());
       case Layer _ ->
           lower.stream().max(Comparator.comparing(Mobility::bonds)).orElseGet(Fixed::new);
     };

@@ -84,32 +84,42 @@ final class ServiceGrammar {
               ProvidedKind.SERVICE),
           "A service depends on its data, its floating IP, or another service.",
           Form.of(
-              LayerGrammar.typeKey("service"),
-              LayerGrammar.overSeveral(
-                  "The service's dependencies: the file system or volume with its data, its floating IP, other services.",
-                  "[data, ip]"),
-              Key.required(
-                  "unit", new Shape.Text(TextRule.UNIT), "The systemd unit.", "postgresql.service"),
-              Key.optional(
-                  "packages",
-                  new Shape.ListOf(TextRule.PACKAGE),
-                  "none; the unit must already exist on each node",
-                  "The packages that provide the unit.",
-                  "[postgresql]"),
-              ServiceFileGrammar.KEY,
-              Key.optional(
-                  "node-specific",
-                  new Shape.ListOf(TextRule.NODE_FILE),
-                  "none",
-                  "The files and directories below /etc that are meant to differ between the nodes, so that `status` does not warn about them.",
-                  "[/etc/mysql/conf.d/server-id.cnf]"),
-              ReadyGrammar.ready(
-                  "ready as soon as the unit is active",
-                  "The check runs on the node; without a host it connects to any local address that listens on the port.",
-                  "5432"),
-              ReadyGrammar.timeout(),
-              BackupGrammar.trial(),
-              LayerGrammar.yields()),
+                  LayerGrammar.typeKey("service"),
+                  LayerGrammar.overSeveral(
+                      "The service's dependencies: the file system or volume with its data, its floating IP, other services. A service without storage has `nodes` instead.",
+                      "[data, ip]"),
+                  Key.optional(
+                      "nodes",
+                      new Shape.ListOf(TextRule.NODE_NAME),
+                      "the nodes of the layers in `over`",
+                      "Instead of `over`, for a service without storage: the nodes that all run it at the same time.",
+                      "[web1, web2]"),
+                  Key.required(
+                      "unit",
+                      new Shape.Text(TextRule.UNIT),
+                      "The systemd unit.",
+                      "postgresql.service"),
+                  Key.optional(
+                      "packages",
+                      new Shape.ListOf(TextRule.PACKAGE),
+                      "none; the unit must already exist on each node",
+                      "The packages that provide the unit.",
+                      "[postgresql]"),
+                  ServiceFileGrammar.KEY,
+                  Key.optional(
+                      "node-specific",
+                      new Shape.ListOf(TextRule.NODE_FILE),
+                      "none",
+                      "The files and directories below /etc that are meant to differ between the nodes, so that `status` does not warn about them.",
+                      "[/etc/mysql/conf.d/server-id.cnf]"),
+                  ReadyGrammar.ready(
+                      "ready as soon as the unit is active",
+                      "The check runs on the node; without a host it connects to any local address that listens on the port.",
+                      "5432"),
+                  ReadyGrammar.timeout(),
+                  BackupGrammar.trial(),
+                  LayerGrammar.yields())
+              .instead("over", "nodes"),
           new LayerPage(
               "Service",
               """
@@ -152,6 +162,7 @@ final class ServiceGrammar {
     return new Layer.Service(
         name,
         over,
+        FieldValues.nodes(layer),
         FieldValues.text(layer, "unit"),
         FieldValues.texts(layer, "packages"),
         ReadyGrammar.read(layer),

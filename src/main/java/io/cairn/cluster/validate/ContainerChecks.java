@@ -43,7 +43,11 @@ final class ContainerChecks {
     List<String> nodes = stack.nodesOf(name).orElse(List.of());
     boolean grounded =
         Draft.over(layer).stream().allMatch(over -> StackChecks.fits(draft, layer, over));
-    if (grounded && nodes.size() > 1 && !isShared(name) && !stack.replicas().containsKey(name)) {
+    if (grounded
+        && !Draft.over(layer).isEmpty()
+        && nodes.size() > 1
+        && !isShared(name)
+        && !stack.replicas().containsKey(name)) {
       String below = Draft.over(layer).getFirst().text();
       problems.add(
           problems
@@ -57,9 +61,10 @@ final class ContainerChecks {
     }
   }
 
-  /** Whether a shared file system is somewhere below. */
+  /** Whether a shared file system, or a service without storage, is somewhere below. */
   private boolean isShared(String name) {
     return Draft.type(draft.layer(name)).offers() == ProvidedKind.SHARED
+        || ServiceChecks.isWithoutStorage(draft.layer(name))
         || (!stack.circular().contains(name)
             && DraftStack.lower(draft, name).stream().anyMatch(this::isShared));
   }

@@ -147,7 +147,11 @@ final class FenceChecks {
                 }
               }
             });
-    if (members.isEmpty() && surelyHasNoDrbd()) {
+    // keepalived needs neither Pacemaker nor a witness
+    boolean isByKeepalived =
+        draft.file().omits("witness")
+            && draft.layers().values().stream().anyMatch(ServiceChecks::isWithoutStorage);
+    if (members.isEmpty() && surelyHasNoDrbd() && !isByKeepalived) {
       problems.add(
           problems
               .at(ProblemCode.NO_CLUSTER, automatic.at())

@@ -1,6 +1,7 @@
 package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.Draft;
+import io.cairn.cluster.grammar.DraftStack;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
@@ -8,7 +9,7 @@ import io.cairn.diagnostic.ProblemCode;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The check that no two services share a systemd unit. */
+/** The checks of services: each has its own systemd unit, and a clear placement. */
 final class ServiceChecks {
   private final Draft draft;
   private final Problems problems;
@@ -26,8 +27,49 @@ final class ServiceChecks {
             (name, layer) -> {
               if (Draft.type(layer).offers() == ProvidedKind.SERVICE) {
                 layer.word("unit").ifPresent(unit -> once(name, unit, units));
+                placement(name, layer);
               }
             });
+  }
+
+  /** Whether the layer is a service that names nodes instead of layers. */
+  static boolean isWithoutStorage(Value.Fields layer) {
+    return Draft.type(layer).offers() == ProvidedKind.SERVICE && layer.omits("over");
+  }
+
+  private void placement(String name, Value.Fields layer) {
+    if (!layer.omits("over") && !layer.omits("nodes")) {
+      problems.add(
+          problems
+              .at(ProblemCode.SERVICE_PLACEMENT, layer.spot("nodes"))
+              .saw("both 'over' and 'nodes' in '" + name + "'", "one of them")
+              .because("A service runs where the layers below it are active.")
+              .correct("leave 'nodes' out here"));
+    }
+    Draft.over(layer).stream()
+        .filter(over -> isAddressWithoutStorage(over.text()))
+        .forEach(
+            over ->
+                problems.add(
+                    problems
+                        .at(ProblemCode.SERVICE_PLACEMENT, over.at())
+                        .saw(
+                            "'%s' over '%s', a floating IP without storage"
+                                .formatted(name, over.text()),
+                            "the floating IP over the service")
+                        .because("keepalived moves that address, and starts no service.")
+                        .correct(
+                            "give '"
+                                + name
+                                + "' 'nodes' instead of 'over', and let it listen on all addresses")));
+  }
+
+  private boolean isAddressWithoutStorage(String name) {
+    return draft.layers().containsKey(name)
+        && Draft.type(draft.layer(name)).offers() == ProvidedKind.ADDRESS
+        && DraftStack.lower(draft, name).stream()
+            .map(draft::layer)
+            .anyMatch(ServiceChecks::isWithoutStorage);
   }
 
   private void once(String name, Value.Word unit, Map<String, String> units) {

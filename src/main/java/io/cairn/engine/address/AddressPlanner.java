@@ -155,6 +155,9 @@ record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
     if (cluster().isShared(layer)) {
       files.addAll(SharedAddress.files(layer));
     }
+    if (AddressMove.isMovable(layer, cluster())) {
+      files.add(AddressMove.bonusFile(layer));
+    }
     return String.join(" ", files);
   }
 

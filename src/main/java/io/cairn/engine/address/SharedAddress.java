@@ -165,7 +165,7 @@ record SharedAddress(Layer.Address layer, Context context) {
           rise 2
           weight -100
         }
-        vrrp_instance %s {
+        %svrrp_instance %s {
           state BACKUP
           interface %s
           virtual_router_id %d
@@ -178,16 +178,25 @@ record SharedAddress(Layer.Address layer, Context context) {
           track_script {
             works
           }
-        }
+        %s}
         """
         .formatted(
             answers(layer),
+            isMovable()
+                ? "track_file moved {\n  file \"%s\"\n  weight 1\n  init_file 0\n}\n"
+                    .formatted(AddressMove.bonusFile(layer))
+                : "",
             layer.name(),
             network.carrierOn(node),
             number(),
             priority(node),
             peers(node, network),
-            AddressUnit.onInterface(layer, node, cluster()));
+            AddressUnit.onInterface(layer, node, cluster()),
+            isMovable() ? "  track_file {\n    moved\n  }\n" : "");
+  }
+
+  private boolean isMovable() {
+    return AddressMove.isMovable(layer, cluster());
   }
 
   private String peers(NodeName node, Network network) {
@@ -250,6 +259,8 @@ record SharedAddress(Layer.Address layer, Context context) {
     return Step.layer(layer.name(), "start", node)
         .says("Run keepalived for floating IP " + layer.address().address(), why)
         .runs(missing.stream().map(Command::put).toList())
+        .runs(
+            isMovable() ? List.of(Command.exec("mkdir", "--parents", "/var/lib/cairn")) : List.of())
         .runs(
             UnitCommands.enable(unit()),
             UnitCommands.renew(unit()),

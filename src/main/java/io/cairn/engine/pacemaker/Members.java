@@ -15,10 +15,10 @@ import java.util.SequencedSet;
 
 /** The members of the Pacemaker cluster, and the DRBD resources that it manages. */
 record Members(Cluster cluster) {
-  /** The members, if the cluster has automatic failover. */
+  /** The members, if the cluster has DRBD resources with automatic failover. */
   static Optional<Members> of(Cluster cluster) {
     return cluster.failover() == Failover.AUTOMATIC
-        ? Optional.of(new Members(cluster))
+        ? Optional.of(new Members(cluster)).filter(members -> !members.resources().isEmpty())
         : Optional.empty();
   }
 

@@ -2,6 +2,7 @@ package io.cairn.engine.service;
 
 import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerSizes;
+import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import java.util.List;
@@ -15,6 +16,11 @@ record ServiceGuide(Layer.Service layer) implements LayerGuide {
 
   @Override
   public List<String> failure() {
+    if (layer.over() instanceof Below.Undeclared) {
+      return List.of(
+          layer.unit()
+              + " decides about restarts. `cairn status` shows a failed service, and a floating IP over it moves to a healthy node.");
+    }
     return List.of(
         "With `failover: automatic`, Pacemaker restarts a failed service, and then moves it. Otherwise "
             + layer.unit()

@@ -122,7 +122,10 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
     List<Command> commands = new ArrayList<>();
     List<String> why = new ArrayList<>();
     if (!file.isIn(facts)) {
-      why.add("the unit lacks its dependencies on the lower layers");
+      why.add(
+          cluster().lowerLayers(layer).isEmpty()
+              ? "the unit lacks Cairn's drop-in"
+              : "the unit lacks its dependencies on the lower layers");
       commands.add(
           Command.exec("mkdir", "--parents", "--", file.path().replaceFirst("/[^/]*$", "")));
       commands.add(Command.put(file));
@@ -154,7 +157,11 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
     commands.add(UnitCommands.RELOAD);
     return Optional.of(
         Step.layer(layer.name(), "register", node)
-            .says("Make " + layer.unit() + " depend on its data", String.join("; ", why))
+            .says(
+                cluster().isWithoutStorage(layer)
+                    ? "Start " + layer.unit() + " at boot"
+                    : "Make " + layer.unit() + " depend on its data",
+                String.join("; ", why))
             .runs(commands)
             .needs(Condition.node("packages", node), installed())
             // one of the files may be the unit itself

@@ -15,7 +15,7 @@ final class ServiceUnit {
   static ManagedFile file(Layer.Service layer, Cluster cluster) {
     String below = below(layer, cluster);
     StringBuilder text = new StringBuilder("[Unit]\n");
-    text.append("Requires=%1$s\nAfter=%1$s\n".formatted(below));
+    text.append(below.isEmpty() ? "" : "Requires=%1$s\nAfter=%1$s\n".formatted(below));
     text.append(Units.partOf(layer, cluster));
     mounts(layer, cluster)
         .forEach(mount -> text.append("AssertPathIsMountPoint=" + mount.mount() + "\n"));

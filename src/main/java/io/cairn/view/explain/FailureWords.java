@@ -71,6 +71,10 @@ record FailureWords(Layer layer, LayerGuide guide, Cluster cluster) {
           "If its node fails, the layer is unavailable until the node is back"
               + (isUsedByReplica() ? "; its data is replicated to the other nodes." : ".");
       case Mobility.MovesWith(var base) -> taken(base, joined(cluster.nodesOf(base)));
+      case Mobility.Shared _
+          when layer instanceof Layer.Address && cluster.isWithoutStorage(layer) ->
+          "If its node fails, keepalived moves the address to another of %s, in both failover modes."
+              .formatted(joined(cluster.nodesOf(layer)));
       case Mobility.Shared(var base) ->
           "The layer is active on %s. If one of them fails, %s."
               .formatted(

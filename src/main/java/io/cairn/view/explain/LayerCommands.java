@@ -27,6 +27,9 @@ record LayerCommands(Layer layer, Cluster cluster, Engines engines) {
             "shows the exact commands that apply would run"));
     uses.add(new Use("cairn runbook --target " + name, "writes those commands as a runbook"));
     cluster.mobility(layer).resource().ifPresent(base -> uses.addAll(moving(base)));
+    if (layer instanceof Layer.Address && cluster.isWithoutStorage(layer)) {
+      uses.add(new Use("cairn move " + name + " NODE", "moves the address to that node"));
+    }
     keptBy(layer).ifPresent(kept -> uses.add(snapshot(kept)));
     copied().ifPresent(to -> uses.add(new Use("cairn clone " + name + " NAME", to)));
     uses.add(

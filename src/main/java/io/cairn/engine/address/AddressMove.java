@@ -1,0 +1,102 @@
+package io.cairn.engine.address;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.Health;
+import io.cairn.engine.step.Command;
+import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.PlanSymbol;
+import io.cairn.engine.step.Step;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The move of a floating IP over a service without storage. Cairn raises the target's VRRP
+ * priority, and keepalived moves the address; the service keeps running on all nodes.
+ */
+public record AddressMove(Layer.Address layer, Context context) {
+  /** More than the priorities of the nodes differ, and less than a failed check takes away. */
+  private static final int BONUS = 50;
+
+  /** Well above {@code preempt_delay} plus the advertisement timeout. */
+  private static final int TIMEOUT_SECONDS = 60;
+
+  /** Whether the layer is such a floating IP. */
+  public static boolean isMovable(Layer layer, Cluster cluster) {
+    return layer instanceof Layer.Address && cluster.isWithoutStorage(layer);
+  }
+
+  /**
+   * The file whose number keepalived adds to the node's priority (keepalived.conf(5), track_file).
+   */
+  static String bonusFile(Layer.Address layer) {
+    return "/var/lib/cairn/address-" + layer.name() + ".priority";
+  }
+
+  /** The nodes that have the address now. */
+  public List<NodeName> holders() {
+    return new SharedAddress(layer, context).holders();
+  }
+
+  /** The reason why that node cannot take the address; empty if it can. */
+  public Optional<String> obstacle(NodeName to) {
+    if (!context.cluster().nodesOf(layer).contains(to)) {
+      return Optional.of(to + " is not a node of " + layer.name() + ".");
+    }
+    return context.cluster().downFrom(layer).stream()
+        .flatMap(
+            each ->
+                context.engines().of(each).states(context).stream()
+                    .filter(state -> state.layer().equals(each.name()) && state.node().equals(to)))
+        .filter(state -> state.health() != Health.OK)
+        .map(state -> "%s on %s is not ready: %s.".formatted(state.layer(), to, state.detail()))
+        .findFirst();
+  }
+
+  /** The steps of the move. A node that does not answer keeps its priority. */
+  public List<Step> steps(NodeName to) {
+    List<Step> steps = new ArrayList<>();
+    Condition ranked = new Condition(layer.name() + " prefers " + to);
+    for (NodeName node : context.cluster().nodesOf(layer)) {
+      if (context.facts(node).isPresent()) {
+        steps.add(rank(node, node.equals(to) ? BONUS : 0).provides(ranked).build());
+      }
+    }
+    steps.add(await(to).needs(ranked).build());
+    return steps;
+  }
+
+  private Step.Builder rank(NodeName node, int bonus) {
+    return Step.layer(layer.name(), "rank", node)
+        .says(
+            bonus > 0 ? "Raise the VRRP priority" : "Reset the VRRP priority",
+            "the address is to move")
+        .mark(PlanSymbol.CHANGE)
+        .runs(Command.script("echo %d > %2$s\nsync %2$s".formatted(bonus, bonusFile(layer))));
+  }
+
+  private Step.Builder await(NodeName to) {
+    return Step.layer(layer.name(), "take", to)
+        .says(
+            "Wait until keepalived has moved " + layer.address().address() + " here",
+            "connections to the previous node end then")
+        .mark(PlanSymbol.CHANGE)
+        .effect(Effect.DISRUPTIVE)
+        .runs(
+            Command.script(
+                """
+                waited=0
+                until [ -n "$(ip -oneline address show to %s)" ]; do
+                  [ $waited -lt %d ] || { journalctl --unit=%s --no-pager --lines=8 --output=cat >&2; exit 1; }
+                  waited=$((waited + 1)); sleep 1
+                done"""
+                    .formatted(
+                        layer.address().address(),
+                        TIMEOUT_SECONDS,
+                        AddressUnit.name(layer, context.cluster()))));
+  }
+}
