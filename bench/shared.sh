@@ -8,7 +8,7 @@ cd "$(dirname "$0")/.."
 shared() {
   echo "accesses a second            one server: reads  writes   two at once: reads  writes"
   for way in gfs2 gluster; do
-    sed -e "s/^cluster: .*/cluster: bench-$way/" -e '/^  \(nginx\|ip[12]\): /d' -e '/^firewall:/d' "examples/$way.yaml" > "$own/$way.yaml"
+    sed -e "s/^cluster: .*/cluster: bench-$way/" -e '/^  \(nginx\|ip[12]\):/d' -e '/^    /d' -e '/^firewall:/d' "examples/$way.yaml" > "$own/$way.yaml"
     fresh_nodes "$own/$way.yaml"
     measure ./cairn apply --yes --lab -f "$own/$way.yaml" > /dev/null
     accesses "$way" "$way"

@@ -10,6 +10,21 @@ networks:
 layers:
   r0:    { type: drbd, over: /dev/disk/by-id/virtio-www, primaries: 2 }
   www:   { type: gfs2, over: r0, mount: /srv/www }
-  nginx: { type: service, over: www, unit: nginx.service, packages: [nginx], ready: 80 }
+  nginx:
+    type: service
+    over: www
+    unit: nginx.service
+    packages: [nginx]
+    ready: 80
+    files:
+      /etc/nginx/sites-available/default:
+        validate: nginx -t
+        content: |
+          server {
+            listen 80 default_server;
+            root /srv/www;
+            # answers the health check, even while the file system waits for a failed node
+            location = / { default_type text/plain; return 200 "$hostname\n"; }
+          }
 failover: automatic
 lab: { system: debian/12, memory: 1G, disks: { www: 1G } }

@@ -1,6 +1,5 @@
 # PostgreSQL behind a floating IP, with automatic failover that survives the total loss of any one machine.
-# Without BMCs write 'fence: watchdog' for both nodes. For clients to connect, PostgreSQL needs
-# listen_addresses = '*' and a line in pg_hba.conf on both nodes.
+# Without BMCs write 'fence: watchdog' for both nodes.
 cluster: ha
 
 nodes:
@@ -22,7 +21,26 @@ layers:
   r0:   { type: drbd, over: /dev/disk/by-id/virtio-data, nodes: [db1, db2], prefer: db1 }
   data: { type: ext4, over: r0, mount: /var/lib/postgresql }
   ip:   { type: vip, over: data, network: lan, address: 10.1.0.30/24 }
-  db:   { type: service, over: [data, ip], unit: postgresql.service, packages: [postgresql], ready: 5432 }
+  db:
+    type: service
+    over: [data, ip]
+    unit: postgresql.service
+    packages: [postgresql]
+    ready: 5432
+    files:
+      /etc/postgresql/*/main/conf.d/lan.conf:
+        content: listen_addresses = '*'
+        validate: runuser -u postgres -- /usr/lib/postgresql/*/bin/postgres -C port -D /etc/postgresql/*/main
+        restart: true
+      /etc/postgresql/*/main/pg_hba.conf:
+        content: |
+          local all all                   peer
+          host  all all      127.0.0.1/32 scram-sha-256
+          host  all all      ::1/128      scram-sha-256
+          # No password from this one host. Remove the line once you have created your roles.
+          host  all postgres 10.1.0.7/32  trust
+          host  all all      10.1.0.0/24  scram-sha-256
+        restart: true # a reload ignores a mistake in this file, but the next start fails
 
 failover: automatic
 witness: arbiter
