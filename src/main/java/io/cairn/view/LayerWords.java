@@ -108,4 +108,9 @@ public final class LayerWords {
       case VolumeSize.Share _ -> declared + size.map(known -> " = " + known).orElse("");
     };
   }
+
+  /** The words for what is below a layer that has no {@code over}. */
+  public static String withoutBacking(Layer layer) {
+    return layer instanceof Layer.Service ? "no storage" : "existing devices";
+  }
 }

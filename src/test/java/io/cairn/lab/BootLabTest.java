@@ -25,11 +25,19 @@ class BootLabTest {
   private static final Pattern NODE = Pattern.compile("(?m)^  (\\w+): +\\{ ssh: ");
 
   /**
-   * Xen needs a reboot first, and cloud declares no servers. The others have lab tests of their
-   * own.
+   * Xen needs a reboot first, cloud declares no servers, and the lab's image has no MariaDB. The
+   * others have lab tests of their own.
    */
   private static final List<String> SKIPPED =
-      List.of("xen.yaml", "cloud.yaml", "ha.yaml", "gfs2.yaml", "gluster.yaml", "backup.yaml");
+      List.of(
+          "xen.yaml",
+          "cloud.yaml",
+          "ha.yaml",
+          "gfs2.yaml",
+          "gluster.yaml",
+          "backup.yaml",
+          "web.yaml",
+          "mariadb.yaml");
 
   /** An example on a system, as in {@code erp on debian/12}. */
   record Boot(Path example, String system) {
@@ -80,9 +88,6 @@ class BootLabTest {
     Program program = new Program(Path.of("").toAbsolutePath(), file.toString());
     program.cairn("lab", "down").exits(0);
     program.cairn("lab", "up").exits(0);
-    if (text.contains("postgresql.service")) {
-      Postgres.admitClients(program, "scram-sha-256");
-    }
     program.awaitHealthy(boot.cluster());
     String before = whatIsInUse(program, nodes);
     for (String node : nodes) {

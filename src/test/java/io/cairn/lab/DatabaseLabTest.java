@@ -35,7 +35,6 @@ class DatabaseLabTest {
             "  client: { ssh: root@10.1.0.7 }\n\nnetworks:");
     program.cairn("lab", "down").exits(0);
     program.cairn("lab", "up").exits(0);
-    Postgres.admitClients(program, "trust");
     program.awaitHealthy("database");
     program
         .on("db1", "su postgres -c \"psql -c 'create table log (n integer primary key)'\"")

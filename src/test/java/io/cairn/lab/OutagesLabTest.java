@@ -43,7 +43,6 @@ class OutagesLabTest {
   void build() {
     program.cairn("lab", "down").exits(0);
     program.cairn("lab", "up").exits(0);
-    Postgres.admitClients(program, "scram-sha-256");
     sql("db1", "create table t (n int)");
     program.awaitHealthy("ha");
     program.cairn("lab", "save", "healthy").exits(0);

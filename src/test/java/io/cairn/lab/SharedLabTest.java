@@ -21,6 +21,7 @@ class SharedLabTest {
     program.cairn("lab", "up").exits(0);
     program.awaitHealthy("farm");
     isOneForAll(program, List.of("web1", "web2"));
+    program.on("web1", "wget -q -O - http://10.1.0.6/web1 | grep -x web1").exits(0);
 
     for (String failure : List.of("power", "link")) {
       program.cairn("drill", failure, "--lab").exits(0);

@@ -16,6 +16,7 @@ import picocli.CommandLine.Parameters;
       "All layers over the same DRBD resource move with it: they stop from the top down, and start on the target"
           + " from the bottom up. Prints the downtime.",
       "A KVM guest that is alone on its DRBD resource is migrated live.",
+      "A floating IP without storage moves alone, and its service keeps running on all nodes.",
       "On a terminal it asks before it interrupts a service. Without one it continues, as with --yes.",
       "After a failed step, or at Ctrl-C, the move is rolled back."
     },

@@ -124,7 +124,7 @@ final class ServiceGrammar {
               "Service",
               """
               A systemd service from the distribution's packages, such as a database. It runs on the node
-              where its data is mounted. Its `files` are the same on all nodes.""",
+              where its data is mounted, or without storage on all its `nodes`. Its `files` are the same on all nodes.""",
               List.of(
                   "Installs the packages on each node that may run the service, without starting it.",
                   "Mounts the file system before installing packages, so that their initial data is stored on it.",

@@ -38,7 +38,7 @@ final class ServiceChecks {
   }
 
   private void placement(String name, Value.Fields layer) {
-    if (!layer.omits("over") && !layer.omits("nodes")) {
+    if (!layer.omits("over") && layer.words("nodes").isPresent()) {
       problems.add(
           problems
               .at(ProblemCode.SERVICE_PLACEMENT, layer.spot("nodes"))

@@ -16,7 +16,7 @@ record ServiceFileChecks(Draft draft, Problems problems) {
   private static final Pattern CAIRNS =
       Pattern.compile(
           "/etc/(?:hosts|drbd\\.conf|default/sbd|(?:drbd\\.d|corosync|lvm|mdadm)/.*"
-              + "|(?:systemd|apt|modules-load\\.d)/(?:.*/)?(?:\\d*cairn[-.].*|\\d+cairn))"
+              + "|(?:.*/)?(?:\\d+-?)?cairn(?:[-.].*)?)"
               + "|/(?:var|usr/local)/lib/cairn/.*");
 
   private static final Pattern VOLATILE = Pattern.compile("/(?:dev|proc|sys|run|var/run|tmp)/.*");

@@ -57,7 +57,9 @@ record Towers(Stacks stacks, NodeName node) {
                     foot.getKey().isEmpty()
                         ? List.of(
                             new Row(
-                                new Cell(Color.FAINT, "existing devices"),
+                                new Cell(
+                                    Color.FAINT,
+                                    LayerWords.withoutBacking(foot.getValue().getFirst())),
                                 new Cell(Color.FAINT, "")))
                         : foot.getKey().stream()
                             .flatMap(ground -> listed(ground, "").stream())

@@ -108,7 +108,9 @@ public final class ExplanationText {
             (grounds, nodes) ->
                 wrap(
                     "over "
-                        + (grounds.isEmpty() ? "existing devices" : String.join(", ", grounds))
+                        + (grounds.isEmpty()
+                            ? LayerWords.withoutBacking(told.layer())
+                            : String.join(", ", grounds))
                         + on(nodes, told.over().size())));
     List<List<Cell>> rows = new ArrayList<>();
     for (LayerTree.Line line : told.stack()) {
