@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
+import io.cairn.engine.ScratchRoot;
 import io.cairn.engine.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.step.Command;
@@ -21,7 +22,7 @@ final class DriftTest {
   private static final String BOTH =
       "mkdir -p /etc/mysql/conf.d; cd /etc/mysql; echo a > my.cnf; echo a > 'b c.cnf'; ln -s my.cnf link\n";
 
-  @TempDir Path directory;
+  private final Path directory;
 
   private final Stack stack =
       Stack.of(
@@ -33,6 +34,10 @@ final class DriftTest {
           .withDrbd(Map.of("r0", "n2"))
           .with(new FileSystemEngine())
           .with(new ServiceEngine());
+
+  DriftTest(@TempDir Path directory) {
+    this.directory = directory;
+  }
 
   private Stack.NodeFactsBuilder node(String name, String changes) {
     Layer.Service db = (Layer.Service) stack.layer("db");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cluster.grammar.LocalFiles;
 import io.cairn.diagnostic.Finding;
+import io.cairn.engine.ScratchRoot;
 import io.cairn.engine.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.step.Action;
@@ -54,8 +55,12 @@ final class ServiceFilesTest {
       : > /var/log/calls
       """;
 
-  @TempDir Path directory;
+  private final Path directory;
   private String node = NODE;
+
+  ServiceFilesTest(@TempDir Path directory) {
+    this.directory = directory;
+  }
 
   private Stack stack(String files, String unitState) {
     Stack stack =
