@@ -1,8 +1,7 @@
 package io.cairn.manual;
 
-import io.cairn.cluster.ClusterFile;
+import io.cairn.cluster.CasesTest;
 import io.cairn.cluster.ParseResult;
-import io.cairn.cluster.yaml.FileText;
 import io.cairn.cluster.yaml.Problem;
 import io.cairn.diagnostic.ProblemCode;
 import java.io.IOException;
@@ -104,9 +103,8 @@ final class MessagesPage {
     Map<ProblemCode, Problem> examples = new EnumMap<>(ProblemCode.class);
     try (Stream<Path> cases = Files.list(Path.of("src/test/resources/cases/cluster"))) {
       for (Path folder : cases.sorted().toList()) {
-        byte[] bytes = Files.readAllBytes(folder.resolve("cluster.yaml"));
         List<Problem> problems =
-            switch (ClusterFile.parse("cluster.yaml", FileText.of(bytes))) {
+            switch (CasesTest.parse(folder)) {
               case ParseResult.Parsed(var file) -> file.warnings();
               case ParseResult.Rejected(var found) -> found;
             };
