@@ -25,8 +25,8 @@ class BootLabTest {
   private static final Pattern NODE = Pattern.compile("(?m)^  (\\w+): +\\{ ssh: ");
 
   /**
-   * Xen needs a reboot first, cloud declares no servers, and the lab's image has no MariaDB. The
-   * others have lab tests of their own.
+   * Xen needs a reboot first, and cloud declares no servers. The others have lab tests of their
+   * own.
    */
   private static final List<String> SKIPPED =
       List.of(
@@ -36,8 +36,7 @@ class BootLabTest {
           "gfs2.yaml",
           "gluster.yaml",
           "backup.yaml",
-          "web.yaml",
-          "mariadb.yaml");
+          "web.yaml");
 
   /** An example on a system, as in {@code erp on debian/12}. */
   record Boot(Path example, String system) {
