@@ -4,6 +4,7 @@ import io.cairn.graph.NodeName;
 import io.cairn.graph.net.SshTarget;
 import io.cairn.shell.Reply;
 import io.cairn.shell.Script;
+import io.cairn.shell.Shell;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,14 +20,15 @@ import org.jspecify.annotations.Nullable;
  * A node reached through the OpenSSH client: one connection stays open, and a remote shell runs one
  * script after another.
  *
- * <p>A script is sent as a here-document into a private file, so it never appears in an argument
- * list on the node. Its output goes to files, and its file descriptor 3 carries live progress. If
- * the connection breaks, a running script still completes, and the lock (see {@link NodeLock})
- * stays held until then.
+ * <p>A script is sent through the shell's printf into a private file, so it never appears in an
+ * argument list on the node. Its output goes to files, and its file descriptor 3 carries live
+ * progress. If the connection breaks, a running script still completes, and the lock (see {@link
+ * NodeLock}) stays held until then.
  */
 public final class SshHost implements Host {
   private static final String MARK = "\u0001CAIRN ";
-  private static final String END = "CAIRN_SCRIPT_END_";
+  private static final String PROGRESS =
+      "progress() { ( printf '%s\\n' \"$*\" >&3 ) 2> /dev/null || :; }";
 
   // pam_systemd waits 25 s for a hung logind, and waiting for the node lock takes up to 13 s
   private static final Duration LOGIN = Duration.ofSeconds(60);
@@ -181,28 +183,24 @@ public final class SshHost implements Host {
 
     ScriptOutcome ask(String script, String input, Consumer<String> progress) throws IOException {
       String id = UUID.randomUUID().toString();
-      String end = END + id;
-      String feed =
-          input.isEmpty()
-              ? ": > \"$D/i\""
-              : "cat > \"$D/i\" <<'" + end + "'\n" + input.stripTrailing() + "\n" + end;
+      // printf is a builtin, so the text is in no argument list. Not a here-document: dash 0.5.12
+      // drops a byte from a line that begins like the delimiter and goes on with a non-ASCII
+      // letter.
+      String feed = input.isEmpty() ? ":" : "printf '%s\\n' " + Shell.quote(input.stripTrailing());
       // 9>&-: a process that the script starts must not hold the node lock longer than the script.
       // As few processes as possible: on a slow node each one delays every step.
       String request =
           Script.of(
                   """
-                  cat > "$D/s" <<'@end@'
-                  progress() { ( printf '%s\\n' "$*" >&3 ) 2> /dev/null || :; }
-                  @script@
-                  @end@
-                  @feed@
+                  printf '%s\\n' @prelude@ @script@ > "$D/s"
+                  @feed@ > "$D/i"
                   sh "$D/s" 3>&1 < "$D/i" > "$D/o" 2> "$D/e" 9>&-
                   R=$?; : > "$D/i"; : > "$D/s"; set -- 0 - 0
                   [ ! -s "$D/o" ] && [ ! -s "$D/e" ] || set -- $(wc -c "$D/o" "$D/e")
                   printf '\\n\\001CAIRN @id@ %d %d %d\\n' $R $1 $3; [ $1$3 = 00 ] || cat "$D/o" "$D/e"
                   """)
-              .withShell("end", end)
-              .withShell("script", script)
+              .with("prelude", PROGRESS)
+              .with("script", script)
               .withShell("feed", feed)
               .withShell("id", id)
               .text();

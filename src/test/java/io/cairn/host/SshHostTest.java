@@ -93,6 +93,17 @@ class SshHostTest {
     }
   }
 
+  @Test
+  void passesAnyTextUnchangedAsScriptAndAsInput() {
+    String text = "first\nCé\nCAIRN_ü 'a' \\n %s $(id) @id@\n\n é\n";
+    try (SshHost host =
+        new SshHost(
+            new NodeName("n1"), () -> new SshChannel(List.of("dash")), new NodeLock.Reading())) {
+      assertThat(host.run("printf %s " + io.cairn.shell.Shell.quote(text) + "; cat", text, _ -> {}))
+          .isEqualTo(new ScriptOutcome.Ended(new Reply(0, text + text, "")));
+    }
+  }
+
   private static void create(Path file) {
     try {
       Files.createFile(file);

@@ -3,6 +3,9 @@ package io.cairn.engine.step;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The script that writes a managed file: to a temporary file, checked, old version kept, renamed
@@ -23,6 +26,12 @@ final class FileScript {
         esac
       done \
       """;
+
+  /**
+   * dash 0.5.12 drops a byte from a line of a here-document that begins like the delimiter and goes
+   * on with a non-ASCII character, such as {@code Cé}.
+   */
+  private static final Pattern MISREAD_BY_DASH = Pattern.compile("(?m)^C[A-Z_]*\\P{ASCII}");
 
   private FileScript() {}
 
@@ -97,17 +106,10 @@ final class FileScript {
     script.append("; the old file is kept' >&2; rm -f ").append(beside).append("; exit 1; fi\n");
   }
 
-  // Not a here-document: dash 0.5.12 drops a byte from a line that begins like the delimiter and
-  // goes on with a non-ASCII letter. Each line is indented, because the whole script travels in
-  // one.
   private static void printed(StringBuilder script, String text, String file) {
     int end = text.lastIndexOf('\n') + 1;
     if (end > 0) {
-      script.append("printf '%s\\n'");
-      for (String line : text.substring(0, end - 1).split("\n", -1)) {
-        script.append(" \\\n  ").append(Shell.quote(line));
-      }
-      script.append(" >> ").append(file).append('\n');
+      script.append(printLines(text.substring(0, end))).append(" >> ").append(file).append('\n');
     }
     if (end < text.length()) {
       script.append("printf %s ").append(Shell.quote(text.substring(end)));
@@ -115,15 +117,26 @@ final class FileScript {
     }
   }
 
+  /** Shell that prints a text which ends with a newline. */
+  private static String printLines(String text) {
+    return Stream.of(text.substring(0, text.length() - 1).split("\n", -1))
+        .map(line -> " \\\n  " + Shell.quote(line))
+        .collect(Collectors.joining("", "printf '%s\\n'", ""));
+  }
+
   private static void hereDocument(StringBuilder script, String text, String redirection) {
+    String lines = text.isEmpty() || text.endsWith("\n") ? text : text + "\n";
+    String writer = (text.contains(ManagedFile.SECRET) ? FILL_IN : "cat ") + redirection;
+    if (MISREAD_BY_DASH.matcher(text).find()) {
+      script.append(printLines(lines)).append(" | ").append(writer).append('\n');
+      return;
+    }
     String end = "CAIRN_END";
     while (text.contains(end)) {
       end += "_";
     }
-    script.append(text.contains(ManagedFile.SECRET) ? FILL_IN : "cat ");
-    script.append(redirection).append(" <<'").append(end).append("'\n");
-    script.append(text).append(text.isEmpty() || text.endsWith("\n") ? "" : "\n");
-    script.append(end).append('\n');
+    script.append(writer).append(" <<'").append(end).append("'\n");
+    script.append(lines).append(end).append('\n');
   }
 
   private static String parent(String path) {
