@@ -20,6 +20,9 @@ public final class FailureText {
   /** The end of the output usually has the error; the journal keeps the full output. */
   private static final int LAST_LINES = 20;
 
+  /** A longer script would push the step's name off the screen. */
+  private static final int LONGEST_COMMAND = 12;
+
   private FailureText() {}
 
   /** Every failed step, and what remains of the plan; empty if none failed. */
@@ -57,7 +60,7 @@ public final class FailureText {
         field(lines, "do", "inspect the node; 'cairn plan' shows a plan for its current state");
       }
       case StepResult.Failed(var command, var reply) -> {
-        field(lines, "command", command);
+        field(lines, "command", abridged(command));
         reply(lines, reply, screen);
         field(lines, "state", "the step's earlier commands took effect");
         field(lines, "do", "fix the cause, then run the same command again");
@@ -75,6 +78,13 @@ public final class FailureText {
       }
     }
     return lines;
+  }
+
+  private static String abridged(String command) {
+    long count = command.lines().count();
+    return count <= LONGEST_COMMAND
+        ? command
+        : "a script of " + count + " lines; the journal beside the cluster file has it";
   }
 
   private static void reply(List<String> lines, Reply reply, Screen screen) {

@@ -102,6 +102,14 @@ class ProgressTextTest {
   }
 
   @Test
+  void omitsALongScriptThatFailed() {
+    StepResult failed = new StepResult.Failed("set_up\n".repeat(200), new Reply(1, "", "no\n"));
+    assertThat(FailureText.of(new Runner.Report(List.of(end(failed)), List.of()), SCREEN))
+        .contains("a script of 200 lines", "no\n")
+        .doesNotContain("set_up");
+  }
+
+  @Test
   void tellsNothingWhereNothingFailed() {
     List<RunEvent.Ended> ends = List.of(new RunEvent.Ended(FIRST, done(), Duration.ofSeconds(3)));
     assertThat(FailureText.of(new Runner.Report(ends, List.of(SECOND)), SCREEN)).isEmpty();
