@@ -33,7 +33,7 @@ public final class Validator {
     new CapacityChecks(draft, stack, problems).run();
     new MountChecks(draft, stack, problems).run();
     new ContainerChecks(draft, stack, problems).run();
-    new ServiceChecks(draft, problems).run();
+    new ServiceChecks(draft, stack, problems).run();
     new ExportChecks(draft, stack, problems).run();
     new ServiceFileChecks(draft, problems).run();
     new ReadyChecks(draft, problems).run();
