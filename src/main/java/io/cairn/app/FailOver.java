@@ -55,10 +55,10 @@ public record FailOver(
   public Result run() {
     long begun = System.nanoTime();
     try (Session session = invocation.changing("cairn failover " + layer + " " + node)) {
-      Optional<Feasibility> address =
-          new MoveAddress(session).plan(session.layer(layer), session.node(node));
+      Optional<Result> address =
+          new MoveAddress(session).run(session.layer(layer), session.node(node), invocation);
       if (address.isPresent()) {
-        return new MoveAddress(session).run(address.get(), invocation);
+        return address.get();
       }
       return switch (plan(session)) {
         case ManualFailover.Prospect.AlreadyThere(var base, var there) -> {

@@ -11,29 +11,34 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
+import io.cairn.operate.FloatingIpMove;
 import io.cairn.plan.Plan;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The part of {@code move}, {@code failover} and {@code maintain} for layers without storage. */
 record MoveAddress(Session session) {
   /** The prospect of a move; empty if the layer has storage. */
   Optional<Feasibility> plan(Layer layer, NodeName to) {
-    Cluster cluster = session.cluster();
-    if (!cluster.isWithoutStorage(layer)) {
+    if (!session.cluster().isWithoutStorage(layer)) {
       return Optional.empty();
     }
     return Optional.of(
         layer instanceof Layer.Address address
             ? plan(new AddressMove(address, session.survey()), to)
-            : new Feasibility.Impossible(
-                cluster,
-                layer.name() + " runs on all of its nodes: there is nothing to move.",
-                cluster.upFrom(layer).stream()
-                    .filter(Layer.Address.class::isInstance)
-                    .map(address -> "To move its clients: cairn move " + address.name() + " " + to)
-                    .findFirst()
-                    .orElse("Only a floating IP over it can move.")));
+            : immovable(layer, to));
+  }
+
+  private Feasibility.Impossible immovable(Layer service, NodeName to) {
+    return new Feasibility.Impossible(
+        session.cluster(),
+        service.name() + " runs on all of its nodes: there is nothing to move.",
+        session.cluster().upFrom(service).stream()
+            .filter(Layer.Address.class::isInstance)
+            .map(address -> "To move its clients: cairn move " + address.name() + " " + to)
+            .findFirst()
+            .orElse("Only a floating IP over it can move."));
   }
 
   private Feasibility plan(AddressMove move, NodeName to) {
@@ -48,28 +53,53 @@ record MoveAddress(Session session) {
             () -> new Feasibility.Possible(cluster, name, to, List.of(), Plan.of(move.steps(to))));
   }
 
-  /** Runs the move once the operator has approved it. */
-  Result run(Feasibility prospect, Invocation invocation) {
-    if (prospect instanceof Feasibility.Possible move) {
+  /** Runs the move once the operator has approved it; empty if the layer has storage. */
+  Optional<Result> run(Layer layer, NodeName to, Invocation invocation) {
+    if (!session.cluster().isWithoutStorage(layer)) {
+      return Optional.empty();
+    }
+    if (!(layer instanceof Layer.Address address)) {
+      Feasibility.Impossible refusal = immovable(layer, to);
+      throw UserException.refused(refusal.why(), refusal.correction());
+    }
+    AddressMove move = new AddressMove(address, session.survey());
+    if (plan(move, to) instanceof Feasibility.Possible possible) {
       session.require(
           Approval.ofInterruption(
-              move.plan(), invocation.yes(), invocation.frontend().approver().isAttended()),
-          move.plan());
+              possible.plan(), invocation.yes(), invocation.frontend().approver().isAttended()),
+          possible.plan());
     }
-    return run(prospect);
+    return Optional.of(run(move, to));
   }
 
-  private Result run(Feasibility prospect) {
-    return switch (prospect) {
+  private Result run(AddressMove move, NodeName to) {
+    return switch (plan(move, to)) {
       case Feasibility.AlreadyThere there -> {
         session.say(there.text());
         yield Result.DONE;
       }
       case Feasibility.Impossible(_, var why, var correction) ->
           throw UserException.refused(why, correction);
-      case Feasibility.Possible move ->
-          session.run(move.plan(), move.base() + " moved to " + move.to() + ".");
+      case Feasibility.Possible _ ->
+          report(FloatingIpMove.run(session.connection(), move, to), move.layer().name(), to);
     };
+  }
+
+  private Result report(FloatingIpMove.Outcome outcome, LayerName name, NodeName to) {
+    if (session.isComplete(outcome.report())) {
+      session.say(name + " moved to " + to + ".");
+      return Result.DONE;
+    }
+    String nodes =
+        outcome.notRestored().stream().map(NodeName::text).collect(Collectors.joining(", "));
+    session
+        .reporter()
+        .warn(
+            nodes.isEmpty()
+                ? "not moved; the nodes have their previous VRRP priorities again."
+                : "not moved, and the VRRP priority of %s could not be restored: %s may still move. See 'cairn status'."
+                    .formatted(nodes, name));
+    return Result.FAILED;
   }
 
   /** Moves each such floating IP of that node to the first other node that is ready. */
@@ -87,7 +117,7 @@ record MoveAddress(Session session) {
                         new UserException(
                             "%s stays on %s: no other node is ready. See 'cairn status'."
                                 .formatted(layer.name(), node)));
-        Result moved = run(plan(move, to));
+        Result moved = run(move, to);
         if (moved != Result.DONE) {
           return moved;
         }

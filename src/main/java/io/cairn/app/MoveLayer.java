@@ -40,10 +40,10 @@ public record MoveLayer(Invocation invocation, String layer, String node, boolea
 
   public Result run() {
     try (Session session = invocation.changing("cairn move " + layer + " " + node)) {
-      Optional<Feasibility> address =
-          new MoveAddress(session).plan(session.layer(layer), session.node(node));
+      Optional<Result> address =
+          new MoveAddress(session).run(session.layer(layer), session.node(node), invocation);
       if (address.isPresent()) {
-        return new MoveAddress(session).run(address.get(), invocation);
+        return address.get();
       }
       return switch (plan(session)) {
         case Move.Prospect.AlreadyThere(var base, var there) -> {

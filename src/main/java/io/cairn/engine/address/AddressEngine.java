@@ -86,6 +86,9 @@ public final class AddressEngine implements Activatable, Monitored {
         SharedAddress.files(layer).forEach(path -> probes.add(Probe.file(path)));
         probes.addAll(Balancer.probes(layer));
       }
+      if (AddressMove.isMovable(layer, cluster)) {
+        probes.add(Probe.file(AddressMove.bonusFile(layer)));
+      }
       probes.add(
           new Probe(
               AddressFacts.probe(layer),

@@ -22,7 +22,7 @@ public record AddressMove(Layer.Address layer, Context context) {
   /** More than the priorities of the nodes differ, and less than a failed check takes away. */
   private static final int BONUS = 50;
 
-  /** Well above {@code preempt_delay} plus the advertisement timeout. */
+  /** Well above the 20 s in which a recovered service regains its priority. */
   private static final int TIMEOUT_SECONDS = 60;
 
   /** Whether the layer is such a floating IP. */
@@ -63,18 +63,47 @@ public record AddressMove(Layer.Address layer, Context context) {
     Condition ranked = new Condition(layer.name() + " prefers " + to);
     for (NodeName node : context.cluster().nodesOf(layer)) {
       if (context.facts(node).isPresent()) {
-        steps.add(rank(node, node.equals(to) ? BONUS : 0).provides(ranked).build());
+        boolean isTarget = node.equals(to);
+        steps.add(
+            rank("rank", node, isTarget ? BONUS : 0)
+                .says(
+                    isTarget ? "Raise the VRRP priority" : "Reset the VRRP priority",
+                    "the address is to move")
+                .provides(ranked)
+                .build());
       }
     }
     steps.add(await(to).needs(ranked).build());
     return steps;
   }
 
-  private Step.Builder rank(NodeName node, int bonus) {
-    return Step.layer(layer.name(), "rank", node)
-        .says(
-            bonus > 0 ? "Raise the VRRP priority" : "Reset the VRRP priority",
-            "the address is to move")
+  /**
+   * The steps that restore the priorities of the survey, so that a failed move does not take effect
+   * later. They are independent of each other.
+   */
+  public List<Step> rollback() {
+    return context.cluster().nodesOf(layer).stream()
+        .filter(node -> context.facts(node).isPresent())
+        .map(
+            node ->
+                rank("restore-rank", node, bonusOf(node))
+                    .says("Restore the VRRP priority", "the move has failed")
+                    .build())
+        .toList();
+  }
+
+  private int bonusOf(NodeName node) {
+    return context
+        .facts(node)
+        .flatMap(facts -> facts.file(bonusFile(layer)).found())
+        .map(String::strip)
+        .filter(text -> text.matches("-?[0-9]{1,3}"))
+        .map(Integer::parseInt)
+        .orElse(0);
+  }
+
+  private Step.Builder rank(String verb, NodeName node, int bonus) {
+    return Step.layer(layer.name(), verb, node)
         .mark(PlanSymbol.CHANGE)
         .runs(Command.script("echo %d > %2$s\nsync %2$s".formatted(bonus, bonusFile(layer))));
   }

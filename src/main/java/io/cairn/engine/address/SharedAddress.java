@@ -149,7 +149,8 @@ record SharedAddress(Layer.Address layer, Context context) {
 
   // keepalived.conf(5). If the check fails everywhere, one node still holds the address, since the
   // check may be wrong. Peers use unicast, because many networks carry no multicast. The address
-  // fails back only after a node has been healthy for a while.
+  // fails back to a recovered service only after "rise" good checks. Not preempt_delay: it also
+  // delays the takeover from a node whose check fails (keepalived 2.2.7, vrrp_state_backup).
   private String configuration(NodeName node) {
     Network network = cluster().network(layer.network());
     return """
@@ -162,7 +163,7 @@ record SharedAddress(Layer.Address layer, Context context) {
           interval 2
           timeout 10
           fall 2
-          rise 2
+          rise 10
           weight -100
         }
         %svrrp_instance %s {
@@ -171,7 +172,6 @@ record SharedAddress(Layer.Address layer, Context context) {
           virtual_router_id %d
           priority %d
           advert_int 1
-          preempt_delay 20
         %s  virtual_ipaddress {
             %s
           }
