@@ -2,6 +2,7 @@ package io.cairn.engine.pacemaker;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.step.Command;
+import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
@@ -21,10 +22,16 @@ public final class MaintenanceMode {
 
   /** The resources that these steps may interrupt. */
   public static List<Layer.Drbd> touchedBy(List<Step> steps, Context context) {
-    List<Step> disruptive = steps.stream().filter(step -> step.effect() != Effect.SAFE).toList();
+    List<Step> disruptive = steps.stream().filter(MaintenanceMode::mayInterrupt).toList();
     return Members.of(context.cluster()).map(Members::resources).orElse(List.of()).stream()
         .filter(resource -> disruptive.stream().anyMatch(step -> touches(step, resource, context)))
         .toList();
+  }
+
+  private static boolean mayInterrupt(Step step) {
+    return step.effect() != Effect.SAFE
+        || (step.subject() instanceof Subject.OfLayer(var name)
+            && step.needs().contains(Condition.unmonitored(name)));
   }
 
   private static boolean touches(Step step, Layer.Drbd resource, Context context) {

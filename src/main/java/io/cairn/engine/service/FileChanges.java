@@ -25,7 +25,11 @@ record FileChanges(List<ServiceFile> files, FileFacts seen) {
 
   /** Whether systemd must read its unit files again. A unit's new settings need a restart. */
   boolean touchesUnits() {
-    return files.stream().anyMatch(file -> file.path().contains("/systemd/system/"));
+    return files.stream().anyMatch(FileChanges::isUnitFile);
+  }
+
+  static boolean isUnitFile(ServiceFile file) {
+    return file.path().contains("/systemd/system/");
   }
 
   boolean needsRestart() {
@@ -59,7 +63,9 @@ record FileChanges(List<ServiceFile> files, FileFacts seen) {
     }
     List<String> changed =
         LineDiff.of(found.flatMap(FileFacts.Found::text).orElse(""), file.text().orElseThrow());
-    if (found.isPresent() && found.get().text().isEmpty()) {
+    if (found.filter(FileFacts.Found::isWithheld).isPresent()) {
+      lines.add(" the previous text is not shown, because it may contain a secret");
+    } else if (found.isPresent() && found.get().text().isEmpty()) {
       lines.add(" the previous text is too large to show");
     } else if (found.isPresent() && changed.isEmpty()) {
       lines.add(" only the line ends differ");

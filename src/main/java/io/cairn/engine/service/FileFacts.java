@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,22 +24,31 @@ import java.util.stream.Stream;
  *
  * @param files by declared path; a missing file has no entry
  * @param unplaceable by declared path, the reason why the node has no place for the file
+ * @param recorded the declared paths that the node's {@link SecretRecord} has as secrets
  * @param owed the reload or restart that an interrupted apply left undone
  */
 record FileFacts(
     Map<String, Found> files,
     Map<String, String> unplaceable,
+    Set<String> recorded,
     boolean canReload,
     Optional<Activation> owed) {
   /** The shell function that expands the {@code *} of a declared path. */
   static final String RESOLVE = Script.resource(FileFacts.class, "resolve.sh").text();
 
+  private static final String TEXT = "text:";
+
   /**
    * A file on the node.
    *
-   * @param text empty for a secret, and for a file that is too large
+   * @param text empty if it is withheld or too large
+   * @param isWithheld whether the text may contain a secret
    */
-  record Found(ServiceFile.Permissions permissions, String digest, Optional<String> text) {}
+  record Found(
+      ServiceFile.Permissions permissions,
+      String digest,
+      Optional<String> text,
+      boolean isWithheld) {}
 
   /** The way in which a running service takes up its files. */
   enum Activation {
@@ -65,6 +75,7 @@ record FileFacts(
         Script.resource(FileFacts.class, "read-files.sh")
             .withShell("resolve", RESOLVE)
             .with("unit", layer.unit())
+            .with("record", SecretRecord.PATH)
             .with("marker", marker(layer))
             .withShell("largest", ServiceFile.LARGEST)
             .withShell(
@@ -94,6 +105,10 @@ record FileFacts(
     return new FileFacts(
         files,
         unplaceable,
+        layer.files().stream()
+            .map(ServiceFile::path)
+            .filter(path -> lines.contains("recorded " + path))
+            .collect(Collectors.toSet()),
         lines.contains("CanReload=yes"),
         Stream.of(Activation.RESTART, Activation.RELOAD)
             .filter(kind -> lines.contains("owed " + kind.word()))
@@ -105,10 +120,12 @@ record FileFacts(
         new ServiceFile.Permissions(words[2], words[3], words[4]),
         words[5],
         Optional.of(words[6])
-            .filter(encoded -> !encoded.equals("-"))
+            .filter(word -> word.startsWith(TEXT))
+            .map(word -> word.substring(TEXT.length()))
             .map(
                 encoded ->
-                    new String(Base64.getMimeDecoder().decode(encoded), StandardCharsets.UTF_8)));
+                    new String(Base64.getMimeDecoder().decode(encoded), StandardCharsets.UTF_8)),
+        words[6].equals("withheld:"));
   }
 
   Optional<Found> found(ServiceFile file) {

@@ -2,8 +2,6 @@ package io.cairn.engine.service;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.readiness.ReadinessProbe;
-import io.cairn.engine.readiness.ReadyState;
 import io.cairn.engine.service.FileFacts.Activation;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
@@ -11,7 +9,6 @@ import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.engine.systemd.MemberUnits;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.ServiceFile;
@@ -26,8 +23,8 @@ import java.util.Optional;
  * The planner for a service's {@code files} on one node.
  *
  * <p>The nodes that run the service go first, one at a time: they validate the files, and prove
- * them by a reload. A standby cannot do either without the data, and gets only proven files, so
- * that a failover never meets a configuration that has already failed.
+ * them by a reload or a start. A standby cannot do either without the data, and gets only proven
+ * files, so that a failover never meets a configuration that has already failed.
  */
 record FilePlanner(Layer.Service layer, NodeName node, Context context) {
   /** The service's files are in place on the node. */
@@ -35,15 +32,44 @@ record FilePlanner(Layer.Service layer, NodeName node, Context context) {
     return new Condition(layer.name() + " configured on " + node);
   }
 
+  /** The service runs on the node, and works with these files. */
+  private Condition proven(NodeName on) {
+    return new Condition(layer.name() + " works with its files on " + on);
+  }
+
   List<Step> steps(NodeFacts facts) {
     FileChanges changes = FileChanges.of(layer, facts);
-    if (changes.isNothing()) {
-      return List.of();
-    }
+    ServiceFacts service = ServiceFacts.of(layer, facts);
+    Optional<Activation> activation = activation(changes, service);
     List<Step> steps = new ArrayList<>();
-    changes.files().stream().filter(ServiceFile::isSecret).map(this::upload).forEach(steps::add);
-    steps.add(write(changes, ServiceFacts.of(layer, facts)));
+    recordSecrets(changes.seen()).ifPresent(steps::add);
+    if (!changes.isNothing()) {
+      changes.files().stream().filter(ServiceFile::isSecret).map(this::upload).forEach(steps::add);
+      steps.add(write(changes, activation, service.answers()));
+    }
+    if (activation.isEmpty() && active().contains(node) && changesOnAnyNode()) {
+      steps.add(prove());
+    }
     return steps;
+  }
+
+  /** Empty where the service is not to run, or gets its first start from another step. */
+  private Optional<Activation> activation(FileChanges changes, ServiceFacts service) {
+    // an interrupted apply may have stopped the service, and left its rollback undone
+    boolean hasRun = service.isUp() || changes.seen().owed().isPresent();
+    if (changes.isNothing() || !hasRun || !active().contains(node)) {
+      return Optional.empty();
+    }
+    // a service that does not answer has nothing to lose, and a reload may not reach it
+    return Optional.of(
+        changes.needsRestart() || !service.answers() ? Activation.RESTART : Activation.RELOAD);
+  }
+
+  private boolean changesOnAnyNode() {
+    return !layer.files().isEmpty()
+        && context.cluster().nodesOf(layer).stream()
+            .flatMap(each -> context.facts(each).stream())
+            .anyMatch(facts -> !FileChanges.of(layer, facts).isNothing());
   }
 
   private List<NodeName> active() {
@@ -56,9 +82,10 @@ record FilePlanner(Layer.Service layer, NodeName node, Context context) {
     List<Condition> needs = new ArrayList<>();
     needs.add(Condition.node("packages", node));
     needs.add(ServicePlanner.installed(layer, node));
+    needs.add(recorded());
     active().stream()
         .takeWhile(other -> !other.equals(node))
-        .forEach(other -> needs.add(written(layer, other)));
+        .forEach(other -> needs.add(proven(other)));
     if (active().contains(node)) {
       context
           .cluster()
@@ -81,6 +108,29 @@ record FilePlanner(Layer.Service layer, NodeName node, Context context) {
     return new Condition(layer.name() + " has its secrets on " + node);
   }
 
+  private Condition recorded() {
+    return new Condition(layer.name() + " has its secrets recorded on " + node);
+  }
+
+  private Optional<Step> recordSecrets(FileFacts seen) {
+    List<ServiceFile> secrets =
+        layer.files().stream()
+            .filter(file -> file.isSecret() && !seen.recorded().contains(file.path()))
+            .toList();
+    if (secrets.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Step.layer(layer.name(), "record-secrets", node)
+            .says(
+                "Keep " + Plural.of(secrets.size(), "secret file") + " out of backups and plans",
+                "the node has no record of the secret")
+            .runs(SecretRecord.add(secrets))
+            .needs(Condition.node("packages", node), ServicePlanner.installed(layer, node))
+            .provides(recorded(), Condition.ready(layer.name(), node))
+            .build());
+  }
+
   private Step upload(ServiceFile file) {
     return Step.layer(layer.name(), "secret-" + layer.files().indexOf(file), node)
         .says("Upload the secret for " + file.path(), "the node does not have it as declared")
@@ -94,25 +144,43 @@ record FilePlanner(Layer.Service layer, NodeName node, Context context) {
         .build();
   }
 
-  private Step write(FileChanges changes, ServiceFacts service) {
-    // a service that does not answer has nothing to lose, and a reload may not reach it
-    boolean answers = service.ready().kind() != ReadyState.Kind.NO_ANSWER;
-    Optional<Activation> activation =
-        Optional.of(changes.needsRestart() || !answers ? Activation.RESTART : Activation.RELOAD)
-            .filter(_ -> service.isUp() && active().contains(node));
-    return Step.layer(layer.name(), "files", node)
+  private Step write(FileChanges changes, Optional<Activation> activation, boolean answers) {
+    Step.Builder step =
+        Step.layer(layer.name(), "files", node)
+            .says(
+                intent(changes, activation),
+                changes.files().isEmpty() ? "an earlier apply was interrupted" : "not as declared")
+            .mark(changes.createsAll() ? PlanSymbol.CREATE : PlanSymbol.CHANGE)
+            .effect(
+                activation.equals(Optional.of(Activation.RESTART))
+                    ? Effect.DISRUPTIVE
+                    : Effect.SAFE)
+            .diff(changes.diff())
+            .runs(
+                changes.files().stream()
+                    .filter(file -> !file.isSecret())
+                    .map(this::staging)
+                    .toList())
+            .runs(Command.script(script(changes, activation, answers)))
+            .needs(prerequisites())
+            .needs(uploaded())
+            .provides(written(layer, node), Condition.ready(layer.name(), node));
+    if (activation.isPresent()) {
+      // a reload may end the daemon, and Pacemaker would restart it with the new files
+      step.needs(Condition.unmonitored(layer.name())).provides(proven(node));
+    }
+    return step.build();
+  }
+
+  private Step prove() {
+    return Step.layer(layer.name(), "prove", node)
         .says(
-            intent(changes, activation),
-            changes.files().isEmpty() ? "an earlier apply was interrupted" : "not as declared")
-        .mark(changes.createsAll() ? PlanSymbol.CREATE : PlanSymbol.CHANGE)
-        .effect(
-            activation.equals(Optional.of(Activation.RESTART)) ? Effect.DISRUPTIVE : Effect.SAFE)
-        .diff(changes.diff())
-        .runs(changes.files().stream().filter(file -> !file.isSecret()).map(this::staging).toList())
-        .runs(Command.script(script(changes, activation, answers)))
-        .needs(prerequisites())
-        .needs(uploaded())
-        .provides(written(layer, node), Condition.ready(layer.name(), node))
+            "Check that " + layer.unit() + " works with its files",
+            "other nodes get only files that work")
+        .mark(PlanSymbol.CHANGE)
+        .runs(Command.script(new ServiceCheck(layer, context.cluster()).script()))
+        .needs(written(layer, node), Condition.active(layer.name(), node))
+        .provides(proven(node))
         .build();
   }
 
@@ -140,7 +208,8 @@ record FilePlanner(Layer.Service layer, NodeName node, Context context) {
                   staged(file),
                   wanted.owner() + ":" + wanted.group(),
                   wanted.mode(),
-                  file.path())));
+                  file.path(),
+                  file.isSecret() ? "secret" : "text")));
     }
     if (active().isEmpty() || active().contains(node)) {
       // also those of unchanged files: one file may include another
@@ -159,21 +228,17 @@ record FilePlanner(Layer.Service layer, NodeName node, Context context) {
         .withoutFinalNewline()
         .with("stage", stage())
         .with("marker", FileFacts.marker(layer))
-        .with("unit", layer.unit())
+        .with("previous", stage() + ".previous")
+        .with("record", SecretRecord.PATH)
         .with("below", ServiceUnit.below(layer, context.cluster()))
         .with("replaced", ManagedFile.BACKUPS)
-        .withShell("hasSecret", layer.files().stream().anyMatch(ServiceFile::isSecret))
-        .withShell("touchesUnits", changes.touchesUnits() || changes.files().isEmpty())
+        .withShell("hasSecret", SecretRecord.HAS_ANY)
+        .withShell("touchesUnits", changes.touchesUnits() || changes.seen().owed().isPresent())
         .withShell("resolve", FileFacts.RESOLVE)
-        .withShell("members", MemberUnits.of("\"$unit\""))
-        .withShell("await", activation.flatMap(_ -> await()).orElse(":"))
+        .withShell(
+            "check",
+            activation.map(_ -> new ServiceCheck(layer, context.cluster()).functions()).orElse(""))
         .withShell("calls", String.join("\n", calls))
         .text();
-  }
-
-  /** No longer than Pacemaker's monitor waits, so that the undo comes before a failover. */
-  private Optional<String> await() {
-    return ReadinessProbe.test(layer, context.cluster())
-        .map(test -> ReadinessProbe.await(layer, test, layer.ready().orElseThrow().timeout()));
   }
 }

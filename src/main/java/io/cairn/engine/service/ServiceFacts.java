@@ -64,6 +64,11 @@ record ServiceFacts(
     };
   }
 
+  /** Whether the service runs, and has not failed its {@code ready} check. */
+  boolean answers() {
+    return isUp() && ready.kind() != ReadyState.Kind.NO_ANSWER;
+  }
+
   boolean isUp() {
     return unitState.equals("active");
   }

@@ -165,7 +165,10 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
             .runs(commands)
             .needs(Condition.node("packages", node), installed())
             // one of the files may be the unit itself
-            .needs(layer.files().isEmpty() ? List.of() : List.of(FilePlanner.written(layer, node)))
+            .needs(
+                layer.files().stream().noneMatch(FileChanges::isUnitFile)
+                    ? List.of()
+                    : List.of(FilePlanner.written(layer, node)))
             .provides(Condition.ready(layer.name(), node))
             .build());
   }
@@ -203,8 +206,13 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
     String start =
         """
         systemctl reset-failed -- %1$s 2> /dev/null || true
-        systemctl start -- %1$s || { journalctl --unit=%1$s --no-pager --lines=15 --output=cat >&2; exit 1; }"""
-            .formatted(Shell.quote(layer.unit()));
+        systemctl start -- %1$s || {
+        %2$s
+          exit 1
+        }"""
+            .formatted(
+                Shell.quote(layer.unit()),
+                SecretRecord.journal(Shell.quote(layer.unit())).indent(2).stripTrailing());
     return start
         + ReadinessProbe.test(layer, cluster())
             .map(test -> "\n" + ReadinessProbe.await(layer, test))

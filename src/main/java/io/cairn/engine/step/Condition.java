@@ -89,6 +89,14 @@ public record Condition(String what) implements Comparable<Condition> {
     return new Condition("new connection to " + node);
   }
 
+  /**
+   * Pacemaker does not react if the layer fails. No step provides this condition: the layer's
+   * resource is put into maintenance mode before a plan with a step that needs it.
+   */
+  public static Condition unmonitored(LayerName layer) {
+    return new Condition(layer + " not monitored");
+  }
+
   @Override
   public int compareTo(Condition other) {
     return what.compareTo(other.what);

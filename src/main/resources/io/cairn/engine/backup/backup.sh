@@ -330,10 +330,17 @@ read_cluster_file() {
   [ ! -e "$home/cluster.yaml" ] || try at_place backup --host "$cluster" --tag "_$layer" "$home/cluster.yaml"
 }
 
+# The services' secret files and their temporary copies, as restic patterns (doc/040_backup.rst, "Excluding Files").
+secret_files() {
+  [ ! -e /var/lib/cairn/service-files ] ||
+    sed -n '/^secret /{ s///; s/[][*?\\$]/?/g; p; s|[^/]*$|.&.cairn-new|p; }' /var/lib/cairn/service-files
+}
+
 # Includes /etc, the configuration of the services that use these files, but not the node's keys.
 read_files() {
   printf '%s\n' "$(left_out)" '/etc/*shadow*' '/etc/ssh/ssh_host_*' /etc/ssl/private \
     /etc/ssl/glusterfs.key /etc/corosync/authkey /etc/drbd.d > "$run/$layer.without"
+  secret_files >> "$run/$layer.without" || return 1
   set -- "$from" /etc "$home/$layer.inventory"
   [ ! -e "$home/cluster.yaml" ] || set -- "$@" "$home/cluster.yaml"
   of_layer backup --exclude "/cairn-backup-$run_id" --exclude-file "$run/$layer.without" "$@"

@@ -1,4 +1,5 @@
-## Sets $path to the declared path $1 with its * expanded, or $why to the reason why it has no place.
+## Sets $path to the declared path $1 with its * expanded and the links among its directories resolved,
+## or $why to the reason why it has no place.
 # shellcheck disable=SC2034,SC2086
 resolve() {
   path=$1
@@ -10,4 +11,5 @@ resolve() {
     path=$1$rest ;;
   esac
   [ ! -d "$path" ] || { why="$path is a directory"; return 1; }
+  path=$(realpath --canonicalize-missing -- "${path%/*}")/${path##*/}
 }

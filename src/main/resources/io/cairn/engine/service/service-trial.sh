@@ -29,7 +29,8 @@ cat > cairn-trial <<'END'
 waited=0
 until systemctl --quiet is-active -- "$1" && sh /cairn-ready > /dev/null 2>&1; do
   if [ $waited -ge 150 ] || systemctl --quiet is-failed -- "$1"; then
-    journalctl --quiet --priority=warning --lines=2 --output=cat
+    # the journal may quote a service's secret file
+    grep -q -s '^secret ' /var/lib/cairn/service-files || journalctl --quiet --priority=warning --lines=2 --output=cat
     exit 1
   fi
   waited=$((waited + 1)); sleep 2

@@ -1,21 +1,23 @@
 ## Puts the staged files of a service in place: all of them or none.
-# shellcheck disable=SC2154,SC2086,SC2016,SC2209
+# shellcheck disable=SC2154,SC2086,SC2016,SC2209,SC2015,SC2034
 (
-stage=@stage@ marker=@marker@ unit=@unit@ below=@below@
+stage=@stage@ marker=@marker@ previous=@previous@ record=@record@ below=@below@
 mkdir -p "$stage"
 chmod 700 "$stage"
 trap 'rm -r -f -- "$stage"' EXIT
 : > "$stage/list"
 @resolve@
-add() { # STAGED OWNER:GROUP MODE PATH
+@check@
+add() { # STAGED OWNER:GROUP MODE PATH secret|text
   resolve "$4" || { echo "$why" >&2; exit 1; }
   chown -- "$2" "$1"
   chmod -- "$3" "$1"
   (umask 022; mkdir -p -- "${path%/*}")
-  path=$(realpath -- "${path%/*}")/${path##*/}
+  mkdir -p -- "${record%/*}"
+  [ "$5" = secret ] || (umask 077; printf '%s %s\n' "$(sha256sum < "$1" | cut -d ' ' -f 1)" "$path" >> "$record")
   printf '%s %s\n' "$1" "$path" >> "$stage/list"
 }
-## Parsers and logs quote the lines that they reject.
+## Parsers quote the lines that they reject.
 explain() {
   if @hasSecret@; then
     (umask 077; cat > "$stage.log")
@@ -48,64 +50,110 @@ validate() {
     exit 1
   }
 }
+exists() { [ -e "$1" ] || [ -L "$1" ]; }
+keep_copy() { # PATH
+  ! exists "$1" || {
+    (umask 077; mkdir -p @replaced@) &&
+      cp -p -P --backup=numbered -- "$1" @replaced@/"$(printf %s "${1#/}" | tr / +).$(date -u +%Y%m%dT%H%M%SZ)"
+  }
+}
 ## The temporary name begins with a dot, so that no "include *" finds it.
 place() { # FROM PATH
   beside=${2%/*}/.${2##*/}.cairn-new
   cp -p -P --remove-destination -- "$1" "$beside" && { [ -L "$beside" ] || sync -- "$beside"; } &&
     mv -f -T -- "$beside" "$2" && sync -- "${2%/*}"
 }
-exists() { [ -e "$1" ] || [ -L "$1" ]; }
+## The first version stays: after an interrupted apply, the file at the path is not the proven one.
+save() { # PATH
+  ! grep -q -s -x -F -- "$1" "$previous/list" || return 0
+  mkdir -p -- "$previous/files${1%/*}" && rm -f -- "$previous/files$1" &&
+    { ! exists "$1" || cp -p -P -- "$1" "$previous/files$1"; } && printf '%s\n' "$1" >> "$previous/list"
+}
 place_all() {
   while read -r new path; do
-    if exists "$path"; then
-      (umask 077; mkdir -p @replaced@) &&
-        cp -p -P -- "$path" @replaced@/"$(printf %s "${path#/}" | tr / +).$(date -u +%Y%m%dT%H%M%SZ)" &&
-        cp -p -P -- "$path" "$new.old" || return 1
-    fi
-    : > "$new.placed"
-    place "$new" "$path" || return 1
+    save "$path" && keep_copy "$path" && place "$new" "$path" || return 1
   done < "$stage/list"
   ! @touchesUnits@ || systemctl daemon-reload
+}
+restore() { # PATH
+  ## a full disk must not prevent the rollback
+  keep_copy "$1" || true
+  if exists "$previous/files$1"; then place "$previous/files$1" "$1"; else rm -f -- "$1" && sync -- "${1%/*}"; fi
 }
 restore_all() {
-  while read -r new path; do
-    [ -e "$new.placed" ] || continue
-    if exists "$new.old"; then place "$new.old" "$path"; else rm -f -- "$path"; sync -- "${path%/*}"; fi
-  done < "$stage/list"
-  ! @touchesUnits@ || systemctl daemon-reload
+  lost=
+  while read -r path; do restore "$path" || lost="$lost $path"; done < "$previous/list"
+  ! @touchesUnits@ || systemctl daemon-reload || true
+  [ -z "$lost" ] || { echo "could not restore$lost; the previous versions are in $previous/files" >&2; exit 1; }
 }
-all_active() { for each; do systemctl --quiet is-active -- "$each" || return 1; done; }
-## Never starts the layers below: Pacemaker may have moved them meanwhile. An umbrella unit such as postgresql.service
-## restarts successfully even if its member does not.
-activate() {
+## The active units that stop with the service, and stay stopped if its start fails (systemd.unit(5), Requires=).
+find_dependents() {
+  found=" $unit "
+  set -- "$unit"
+  while [ $# != 0 ]; do
+    for each in $(systemctl show --property=RequiredBy,RequisiteOf,BoundBy,ConsistsOf --value -- "$1"); do
+      case $found in *" $each "*) continue ;; esac
+      found="$found$each "
+      ! all_active "$each" || { echo "$each"; set -- "$@" "$each"; }
+    done
+    shift
+  done
+}
+## Each start would also start the layers below, which may have moved to another node meanwhile.
+is_still_here() {
   all_active $below || { echo "the layers below $unit are not active on this node any more" >&2; return 1; }
-  systemctl reset-failed -- "$unit" $members 2> /dev/null || true
-  if ! systemctl "$1" -- "$unit" || ! systemctl start -- "$unit" $members || ! all_active "$unit" $members; then
-    for each in "$unit" $members; do journalctl --unit="$each" --no-pager --lines=8 --output=cat; done | explain
-    return 1
-  fi
-  (
-@await@
-  )
 }
-## The marker tells the next plan that the service may not have read its files yet.
+start_dependents() {
+  stopped=
+  for each in $dependents; do all_active "$each" || stopped="$stopped $each"; done
+  [ -n "$stopped" ] || return 0
+  is_still_here || return 1
+  systemctl reset-failed -- $stopped 2> /dev/null || true
+  systemctl start -- $stopped || { echo "not all units that depend on $unit have started:$stopped" >&2; return 1; }
+}
+reload() { watched=$(invocations) && systemctl reload -- "$unit"; }
+restart() {
+  systemctl reset-failed -- "$unit" $members 2> /dev/null || true
+  systemctl restart -- "$unit" && systemctl start -- "$unit" $members && watched=$(invocations)
+}
+activate() { # reload|restart
+  is_still_here || return 1
+  "$1" && works "$1" || { show_journal "$unit" $members; return 1; }
+  start_dependents
+}
+roll_back() { # reload|restart
+  restore_all
+  if { [ "$1" = reload ] && all_active "$unit" $members && activate reload; } || activate restart; then
+    rm -f -- "$marker"
+    outcome='works again'
+  else
+    outcome='still fails'
+  fi
+  echo "the $1 of $unit failed with the new files; the previous files are back in place, and it $outcome" >&2
+}
+## The marker tells the next plan that the files are not proven yet. $previous outlives an interrupted apply with it.
 commit() { # reload|restart|none undo|keep
-  members=
+  [ -e "$marker" ] || rm -r -f -- "$previous"
+  [ ! -s "$previous/list" ] || set -- "$1" undo
+  (umask 077; mkdir -p -- "$previous"; : >> "$previous/list")
   if [ "$1" != none ]; then
-    for each in $(@members@); do ! all_active "$each" || members="$members $each"; done
+    find_members >> "$previous/members"
+    find_dependents >> "$previous/dependents"
+    members=$(tr ' ' '\n' < "$previous/members" | sort -u) dependents=$(sort -u "$previous/dependents")
     echo "$1" >> "$marker"
   fi
-  place_all || { restore_all; echo 'the previous files are back in place' >&2; exit 1; }
-  if [ "$1" != none ] && ! activate "$1"; then
-    [ "$2" = undo ] || exit 1
-    restore_all
-    how=$1
-    all_active "$unit" $members || how=restart
-    if activate $how; then rm -f -- "$marker"; now='answers again'; else now='still fails'; fi
-    echo "the $1 of $unit failed with the new files; the previous files are back in place, and it $now" >&2
-    exit 1
+  place_all || { restore_all; echo 'a file could not be written; the previous files are back in place' >&2; exit 1; }
+  result=1
+  if [ "$1" = none ] || activate "$1"; then
+    rm -f -- "$marker"
+    result=0
+  elif [ "$2" = undo ] && [ -s "$previous/list" ]; then
+    roll_back "$1"
+  else
+    echo "the $1 of $unit failed; the declared files stay in place, because no earlier version is known to work" >&2
   fi
-  rm -f -- "$marker"
+  rm -r -f -- "$previous"
+  return $result
 }
 @calls@
 )
