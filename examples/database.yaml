@@ -27,12 +27,10 @@ layers:
         restart: true
       /etc/postgresql/*/main/pg_hba.conf:
         content: |
-          local all all                   peer
-          host  all all      127.0.0.1/32 scram-sha-256
-          host  all all      ::1/128      scram-sha-256
-          # No password from this one host. Remove the line once you have created your roles.
-          host  all postgres 10.1.0.7/32  trust
-          host  all all      10.1.0.0/24  scram-sha-256
+          local all all              peer
+          host  all all 127.0.0.1/32 scram-sha-256
+          host  all all ::1/128      scram-sha-256
+          host  all all 10.1.0.0/24  scram-sha-256
         restart: true # a reload ignores a mistake in this file, but the next start fails
 
 failover: manual

@@ -25,13 +25,7 @@ layers:
         content: |
           [mysqld]
           bind-address = 0.0.0.0
-          init-file = /etc/mysql/init.sql
         validate: runuser -u mysql -- mariadbd --help --verbose > /dev/null
-      /etc/mysql/init.sql:
-        content: |
-          CREATE DATABASE IF NOT EXISTS app;
-          CREATE USER IF NOT EXISTS app@'10.1.0.7';
-          GRANT ALL ON app.* TO app@'10.1.0.7';
 
 failover: manual
 

@@ -31,8 +31,9 @@ class DatabaseLabTest {
     Program program =
         Program.ofCopy(
             "examples/database.yaml",
-            "\nnetworks:",
-            "  client: { ssh: root@10.1.0.7 }\n\nnetworks:");
+            text ->
+                text.replace("\nnetworks:", "  client: { ssh: root@10.1.0.7 }\n\nnetworks:")
+                    .replace(" peer\n", " peer\n          host all postgres 10.1.0.7/32 trust\n"));
     program.cairn("lab", "down").exits(0);
     program.cairn("lab", "up").exits(0);
     program.awaitHealthy("database");
