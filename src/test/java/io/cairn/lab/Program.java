@@ -17,8 +17,15 @@ import java.util.function.UnaryOperator;
 final class Program {
   private final Path directory;
   private final String file;
+  private final Duration limit;
 
   Program(Path directory, String file) {
+    this(directory, file, Duration.ofMinutes(30));
+  }
+
+  /** With that time limit for each command, and for each wait. */
+  Program(Path directory, String file, Duration limit) {
+    this.limit = limit;
     this.directory = directory;
     this.file = file;
   }
@@ -93,16 +100,20 @@ final class Program {
   }
 
   /**
-   * Runs {@code cairn COMMAND... -f FILE} until it is answered so, for half an hour at most. Every
+   * Runs {@code cairn COMMAND... -f FILE} until it is answered so, within the time limit. Every
    * question takes processor time of the nodes from what is waited for, hence the pause.
    */
   Said cairnUntil(Predicate<Said> answered, String... command) {
     long begun = System.nanoTime();
     Said said = cairn(command);
     while (!answered.test(said)) {
-      if (System.nanoTime() - begun > TimeUnit.MINUTES.toNanos(30)) {
+      if (System.nanoTime() - begun > limit.toNanos()) {
         throw new AssertionError(
-            String.join(" ", command) + " still says after half an hour:\n" + said.text());
+            String.join(" ", command)
+                + " still says after "
+                + limit.toMinutes()
+                + " min:\n"
+                + said.text());
       }
       LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(5));
       said = cairn(command);
@@ -137,7 +148,7 @@ final class Program {
     try {
       Path output = Files.createTempFile("cairn-lab-test", ".out");
       Process process = start(argv, output);
-      if (!process.waitFor(30, TimeUnit.MINUTES)) {
+      if (!process.waitFor(limit)) {
         process.destroyForcibly();
         throw new AssertionError(argv + " did not end:\n" + Files.readString(output));
       }
