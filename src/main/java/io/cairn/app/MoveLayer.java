@@ -10,6 +10,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.operate.Move;
+import java.util.Optional;
 
 /** {@code cairn move}: the planned switchover of a DRBD resource and its stack. */
 public record MoveLayer(Invocation invocation, String layer, String node, boolean offline) {
@@ -90,15 +91,7 @@ public record MoveLayer(Invocation invocation, String layer, String node, boolea
         if (!cancelled.isComplete()) {
           session.reportIncomplete(cancelled);
         }
-        session
-            .reporter()
-            .warn(
-                running
-                    .map(
-                        "the live migration did not complete; the VM runs on %s. With --offline, 'cairn move' and 'cairn maintain' restart the VM on the other node."
-                            ::formatted)
-                    .orElse(
-                        "the live migration did not complete, and the VM is not known to run: see 'cairn status' now."));
+        session.reporter().warn(afterMigration(running, move.to()));
       }
       case Move.Outcome.Moved(var downtime) -> {
         session.say(
@@ -125,5 +118,18 @@ public record MoveLayer(Invocation invocation, String layer, String node, boolea
       }
     }
     return Result.FAILED;
+  }
+
+  private static String afterMigration(Optional<NodeName> running, NodeName target) {
+    if (running.isEmpty()) {
+      return "the live migration did not complete, and the VM is not known to run: see 'cairn status' now.";
+    }
+    return running.get().equals(target)
+        ? "the VM runs on " + target + ", but not every step has succeeded: see 'cairn status'."
+        : "not moved; the VM runs on "
+            + running.get()
+            + ". With --offline it is restarted on "
+            + target
+            + " instead.";
   }
 }

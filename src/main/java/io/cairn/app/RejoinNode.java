@@ -13,7 +13,7 @@ import io.cairn.operate.Recovery;
 import java.util.Optional;
 
 /** {@code cairn rejoin}: reconnects and resyncs the replicas of a repaired node. */
-public record RejoinNode(Invocation invocation, String node) {
+public record RejoinNode(Invocation invocation, String node, boolean offline) {
   /** With {@code roles}, the resources that prefer the node move back afterwards. */
   public Result run(boolean roles) {
     try (Session session = invocation.changing("cairn rejoin " + node)) {
@@ -39,7 +39,7 @@ public record RejoinNode(Invocation invocation, String node) {
                   + away.name()
                   + " "
                   + returned);
-        } else if (Move.plan(session.survey(), away, returned, Move.Mode.LIVE)
+        } else if (Move.plan(session.survey(), away, returned, MoveLayer.mode(offline))
             instanceof Move.Prospect.Possible back) {
           Result moved = MoveLayer.move(session, back);
           if (moved != Result.DONE) {

@@ -10,7 +10,6 @@ import io.cairn.engine.Context;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.graph.NodeName;
-import io.cairn.operate.Move;
 import io.cairn.operate.Recovery;
 import io.cairn.operate.Upgrade;
 import io.cairn.view.status.Status;
@@ -24,7 +23,7 @@ import java.util.function.Predicate;
  *
  * @param reboot whether each node reboots even if it need not
  */
-public record UpgradeNodes(Invocation invocation, boolean reboot) {
+public record UpgradeNodes(Invocation invocation, boolean reboot, boolean offline) {
   /** Upgrades those nodes in that order; all nodes if the list is empty. */
   public Result run(List<String> nodes) {
     ClusterFile file = invocation.parse();
@@ -75,7 +74,7 @@ public record UpgradeNodes(Invocation invocation, boolean reboot) {
         now -> butForStandby(now, node).isHealthy(),
         "%1$s is not healthy again. When it is: cairn maintain %1$s --done".formatted(node));
     try (Session session = invocation.changing(file, "cairn upgrade " + node)) {
-      Result returned = MaintainNode.returnToService(session, node, Move.Mode.LIVE);
+      Result returned = MaintainNode.returnToService(session, node, MoveLayer.mode(offline));
       if (returned != Result.DONE) {
         return returned;
       }
@@ -124,7 +123,7 @@ public record UpgradeNodes(Invocation invocation, boolean reboot) {
 
   private Changed change(Session session, Upgrade upgrade, Upgrade.Due due) {
     Changed failed = new Changed(Result.FAILED, false, Optional.empty());
-    if (MaintainNode.evacuate(session, upgrade.node(), Move.Mode.LIVE) != Result.DONE
+    if (MaintainNode.evacuate(session, upgrade.node(), MoveLayer.mode(offline)) != Result.DONE
         || !session.isComplete(session.connection().endMaintenanceMode())
         || (due.packages() > 0 && !session.run(upgrade.packages()))) {
       return failed;

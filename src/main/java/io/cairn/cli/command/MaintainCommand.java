@@ -2,6 +2,7 @@ package io.cairn.cli.command;
 
 import io.cairn.app.MaintainNode;
 import io.cairn.cli.option.ChangeOptions;
+import io.cairn.cli.option.OfflineOption;
 import io.cairn.cli.terminal.ExitCode;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class MaintainCommand implements Callable<Integer> {
   @Mixin private ChangeOptions cluster = new ChangeOptions();
+  @Mixin private OfflineOption offline = new OfflineOption();
 
   @Parameters(index = "0", paramLabel = "NODE", description = "the node")
   private String node = "";
@@ -29,14 +31,9 @@ public final class MaintainCommand implements Callable<Integer> {
   @Option(names = "--done", description = "return the node to service")
   private boolean done;
 
-  @Option(
-      names = "--offline",
-      description = "restart a VM on the other node, instead of migrating it live")
-  private boolean offline;
-
   @Override
   public Integer call() {
-    MaintainNode maintain = new MaintainNode(cluster.invocation(), node, offline);
+    MaintainNode maintain = new MaintainNode(cluster.invocation(), node, offline.isGiven());
     return ExitCode.of(done ? maintain.end() : maintain.begin());
   }
 }

@@ -3,10 +3,10 @@ package io.cairn.cli.command;
 import io.cairn.app.MoveLayer;
 import io.cairn.cli.option.ChangeOptions;
 import io.cairn.cli.option.FeasibilityOptions;
+import io.cairn.cli.option.OfflineOption;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
       "Moves a layer to another node.",
       "All layers over the same DRBD resource move with it: they stop from the top down, and start on the target"
           + " from the bottom up. Prints the downtime.",
-      "A KVM guest that is alone on its DRBD resource is migrated live.",
+      "A KVM guest that is alone on its DRBD resource is migrated live; Ctrl-C lets a running migration finish.",
       "On a terminal it asks before it interrupts a service. Without one it continues, as with --yes.",
       "After a failed step, or at Ctrl-C, the move is rolled back."
     },
@@ -30,6 +30,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class MoveCommand implements Callable<Integer> {
   @Mixin private ChangeOptions cluster = new ChangeOptions();
+  @Mixin private OfflineOption offline = new OfflineOption();
   @Mixin private FeasibilityOptions prospect = new FeasibilityOptions();
 
   @Parameters(index = "0", paramLabel = "LAYER", description = "any layer of the stack that moves")
@@ -38,14 +39,9 @@ public final class MoveCommand implements Callable<Integer> {
   @Parameters(index = "1", paramLabel = "NODE", description = "the target node")
   private String node = "";
 
-  @Option(
-      names = "--offline",
-      description = "restart a VM on the other node, instead of migrating it live")
-  private boolean offline;
-
   @Override
   public Integer call() {
-    MoveLayer move = new MoveLayer(cluster.invocation(), layer, node, offline);
+    MoveLayer move = new MoveLayer(cluster.invocation(), layer, node, offline.isGiven());
     return prospect.run(move::dryRun, move::run);
   }
 }

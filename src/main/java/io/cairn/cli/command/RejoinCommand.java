@@ -2,6 +2,7 @@ package io.cairn.cli.command;
 
 import io.cairn.app.RejoinNode;
 import io.cairn.cli.option.ChangeOptions;
+import io.cairn.cli.option.OfflineOption;
 import io.cairn.cli.terminal.ExitCode;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class RejoinCommand implements Callable<Integer> {
   @Mixin private ChangeOptions cluster = new ChangeOptions();
+  @Mixin private OfflineOption offline = new OfflineOption();
 
   @Parameters(index = "0", paramLabel = "NODE", description = "the node that is back")
   private String node = "";
@@ -32,6 +34,6 @@ public final class RejoinCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return ExitCode.of(new RejoinNode(cluster.invocation(), node).run(roles));
+    return ExitCode.of(new RejoinNode(cluster.invocation(), node, offline.isGiven()).run(roles));
   }
 }

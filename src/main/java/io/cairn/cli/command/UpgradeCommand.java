@@ -2,6 +2,7 @@ package io.cairn.cli.command;
 
 import io.cairn.app.UpgradeNodes;
 import io.cairn.cli.option.ChangeOptions;
+import io.cairn.cli.option.OfflineOption;
 import io.cairn.cli.terminal.ExitCode;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Parameters;
     footer = {"  cairn upgrade             all nodes", "  cairn upgrade node2       this one"})
 public final class UpgradeCommand implements Callable<Integer> {
   @Mixin private ChangeOptions cluster = new ChangeOptions();
+  @Mixin private OfflineOption offline = new OfflineOption();
 
   @Parameters(
       paramLabel = "NODE",
@@ -33,6 +35,7 @@ public final class UpgradeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return ExitCode.of(new UpgradeNodes(cluster.invocation(), reboot).run(nodes));
+    return ExitCode.of(
+        new UpgradeNodes(cluster.invocation(), reboot, offline.isGiven()).run(nodes));
   }
 }

@@ -138,6 +138,8 @@ public record LiveMigration(
         "--collect",
         "--unit=" + unit(),
         "--property=After=libvirtd.service cairn-drbd-%s.service".formatted(resource.name()),
+        // socat does not act on SIGTERM while it is blocked in a write to a cut link
+        "--property=KillSignal=SIGKILL",
         "--property=TimeoutStopSec=10min",
         "--property=ExecStopPost=/bin/sh %s end-%s".formatted(script().path(), verb),
         "/bin/sh",

@@ -104,6 +104,8 @@ end_send() {
     if [ -e "$directory/resumed" ]; then
       rm -f "$mark"
     else
+      # the VM may run on the target: with this file, drbd.sh promotes the resource only while the peer is connected
+      cp -- "$mark" "/var/lib/cairn/drbd/$resource.old-mark" || true
       # the boot unit starts the VM here once the peer is known to be secondary; under Pacemaker it does nothing
       await 150 peer_is_not_primary || true
       systemctl start --no-block -- "cairn-boot-$resource.service"
@@ -114,8 +116,17 @@ end_send() {
 
 # libvirt keeps the state of an active domain in this file, which is quicker to read than to ask the daemon.
 runs_here() { grep -q -s "^<domstatus state='running'" "/run/libvirt/qemu/$name.xml"; }
-has_tunnel() { [ -n "$(ss --no-header --numeric --tcp state established "sport = :$port")" ]; }
-is_wanted() { ! flock --shared --nonblock @lock@ true; }
+has_no_tunnel() { [ -z "$(ss --no-header --numeric --tcp state established "sport = :$port")" ]; }
+require_cairn() { ! flock --shared --nonblock @lock@ true || fail 'the command that began the migration has ended'; }
+
+promote() {
+  # read by the fence-peer handler
+  : > "$directory/incoming"
+  role primary
+  mkdir -p "${mark%/*}"
+  echo "since $(date -u +%Y-%m-%dT%H:%M:%SZ)" > "$mark"
+  sync "$mark" "${mark%/*}"
+}
 
 receive() {
   socat -b 262144 "OPENSSL-LISTEN:$port,@listen@,reuseaddr,fork,$tls" UNIX-CONNECT:/run/libvirt/libvirt-sock &
@@ -123,24 +134,21 @@ receive() {
   heard=$now
   until runs_here; do
     read_clock
-    ! has_tunnel || heard=$now
+    has_no_tunnel || heard=$now
     [ $((now - heard)) -lt 90 ] || fail 'the source has not connected for 90 s'
-    if in_sync Secondary/Primary && allows_two_primaries; then
-      # read by the fence-peer handler
-      : > "$directory/incoming"
-      role primary
-      mkdir -p "${mark%/*}"
-      echo "since $(date -u +%Y-%m-%dT%H:%M:%SZ)" > "$mark"
-      sync "$mark" "${mark%/*}"
-    elif in_sync Primary/Secondary; then
-      : # the source is about to resume the VM, with or without Cairn
-    elif in_sync '*/Primary'; then
-      is_wanted || fail 'the command that began the migration has ended'
-    else
-      fail "the replicas are not in sync: $state"
-    fi
+    # read once: the source changes its role at any moment
+    in_sync '*' || fail "the replicas are not in sync: $state"
+    case $state in
+      *' ro:Primary/Secondary '*) ;; # the source is about to resume the VM, with or without Cairn
+      *' ro:Primary/Primary '*) require_cairn ;;
+      *' ro:Secondary/Primary '*) require_cairn; ! allows_two_primaries || promote ;;
+      *) fail 'the source is no longer primary' ;;
+    esac
     sleep 0.5
   done
+  : > "$directory/arrived"
+  # libvirt records the state before it answers the source (qemu_process.c, qemuProcessHandleResume)
+  await 10 has_no_tunnel || true
 }
 
 is_gone() { case $(vm_state) in 'shut off'*) ;; *) libvirt destroy -- "$name" || true; return 1 ;; esac; }
@@ -149,12 +157,12 @@ is_gone() { case $(vm_state) in 'shut off'*) ;; *) libvirt destroy -- "$name" ||
 end_receive() {
   if [ ! -e "$directory/incoming" ]; then
     : # never promoted
-  elif vm_state | grep -q '^running'; then
+  elif [ -e "$directory/arrived" ] || runs_here || vm_state | grep -q '^running'; then
     systemctl start --no-block -- "cairn-$resource.target"
   else
     rm -f "$mark"
     await 120 is_gone || true
-    role secondary
+    role secondary || role secondary || { await 40 is_settled; fail 'the device is still open: demote the resource by hand'; }
     if is_disconnected; then
       # Only a split brain discards anything, and a promotion clears the flag (drbd_receiver.c, drbd_sync_handshake;
       # drbd_nl.c, drbd_set_role).

@@ -20,13 +20,13 @@ read_state() {
   while read -r key rest; do
     [ "$key" != "$minor:" ] || state=$rest
     # the flags follow the protocol letter (DRBD User's Guide 8.4, "Status information in /proc/drbd")
-    case $rest in *' ds:'*' s'?????*) suspended=yes ;; esac
+    case $rest in *' ro:Primary/'*' s'?????*) suspended=yes ;; esac
   done < /proc/drbd
 }
 
 is_primary() { case $state in *' ro:Primary/'*) ;; *) return 1 ;; esac; }
 is_connected() { case $state in *' ro:'*'/Primary '* | *' ro:'*'/Secondary '*) ;; *) return 1 ;; esac; }
-# Any resource of the node: a stacked one shows no flag while the one below it is suspended.
+# Any primary resource of the node: a stacked one shows no flag while the one below it is suspended.
 is_suspended() { [ -n "$suspended" ]; }
 is_member() { crm_node --partition | tr ' ' '\n' | grep -qxF "$1"; }
 

@@ -60,7 +60,13 @@ public record ReplicaRules(ResourceView view, Context context) {
                   "I/O resumes when %1$s is fenced or reconnects. If fencing fails, make sure that %1$s is powered off, then:\n  cairn failover %2$s %3$s"
                       .formatted(peer, view.name(), on.node())));
     }
-    return minor.isSuspended()
+    // the target of an interrupted live migration stays suspended as a secondary, until it
+    // reconnects or is promoted (drbd_state.c, susp_fen); the lost peer has its own finding
+    boolean isIdle =
+        !on.isPrimary()
+            && !minor.isConnected()
+            && context.cluster().failover(view.declared()) == Failover.AUTOMATIC;
+    return minor.isSuspended() && !isIdle
         ? Optional.of(
             Finding.error(Code.DRBD_IO_SUSPENDED)
                 .at(place(on))
