@@ -21,6 +21,12 @@ record ExportServer(List<Layer.Export> exports, Cluster cluster) {
   }
 
   static List<ExportServer> all(Cluster cluster) {
+    return cluster.derived().of(All.class, "", () -> new All(find(cluster))).servers();
+  }
+
+  private record All(List<ExportServer> servers) {}
+
+  private static List<ExportServer> find(Cluster cluster) {
     Map<String, List<Layer.Export>> byUnit = new LinkedHashMap<>();
     for (Layer layer : cluster.layers().values()) {
       if (layer instanceof Layer.Export export) {

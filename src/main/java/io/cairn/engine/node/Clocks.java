@@ -14,8 +14,9 @@ import java.util.Optional;
  *
  * @param right the offset of the target time: that of the nodes which follow a real time source,
  *     or, if none does, the median of all clocks including this computer's
+ * @param isAnyWrong whether some clock is far from that time, and chrony is not correcting it
  */
-record Clocks(Map<NodeName, Clock> all, Duration right) {
+record Clocks(Map<NodeName, Clock> all, Duration right, boolean isAnyWrong) {
   // chrony steps a clock at startup if the offset is larger than this (Debian's makestep 1 3)
   static final Duration NOTICEABLE = Duration.ofSeconds(1);
   // a survey sees a clock late by the transit time, on a loaded machine by seconds; up to this
@@ -90,7 +91,8 @@ record Clocks(Map<NodeName, Clock> all, Duration right) {
       known.add(Duration.ZERO);
     }
     known.sort(null);
-    return new Clocks(all, known.get(known.size() / 2));
+    Duration right = known.get(known.size() / 2);
+    return new Clocks(all, right, all.values().stream().anyMatch(clock -> isWrong(clock, right)));
   }
 
   /** The adjustment for that node's clock, if it is noticeably off. */
@@ -100,26 +102,25 @@ record Clocks(Map<NodeName, Clock> all, Duration right) {
       return Optional.empty();
     }
     boolean turning = clock.correction().abs().compareTo(NOTICEABLE) > 0;
-    boolean believesRight = !isFar(clock.believed());
+    boolean believesRight = !isFar(clock.believed(), right);
     if (turning && (believesRight || clock.followsRealSource())) {
       return Optional.of(new Adjustment.Step(clock.correction()));
     }
-    if (isWrong(clock)) {
+    if (isWrong(clock, right)) {
       return Optional.of(new Adjustment.Shift(right.minus(clock.ahead())));
     }
-    boolean misled =
-        clock.time().isActive("chrony")
-            && !clock.followsRealSource()
-            && all.values().stream().anyMatch(this::isWrong);
+    boolean misled = clock.time().isActive("chrony") && !clock.followsRealSource() && isAnyWrong;
     return turning || misled ? Optional.of(new Adjustment.Renew()) : Optional.empty();
   }
 
   /** Whether the clock is far from the others, and chrony is not correcting it. */
-  private boolean isWrong(Clock clock) {
-    return isFar(clock.ahead()) && isFar(clock.believed()) && !clock.followsRealSource();
+  private static boolean isWrong(Clock clock, Duration right) {
+    return isFar(clock.ahead(), right)
+        && isFar(clock.believed(), right)
+        && !clock.followsRealSource();
   }
 
-  private boolean isFar(Duration ahead) {
+  private static boolean isFar(Duration ahead, Duration right) {
     return ahead.minus(right).abs().compareTo(TOO_MUCH) > 0;
   }
 }

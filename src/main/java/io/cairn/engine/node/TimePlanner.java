@@ -52,7 +52,15 @@ final class TimePlanner {
 
   /** The conditions that all clocks which this plan sets are set. */
   static Set<Condition> set(Context context) {
-    Clocks clocks = Clocks.of(context);
+    return context
+        .derived()
+        .of(ClocksSet.class, "", () -> new ClocksSet(set(Clocks.of(context))))
+        .conditions();
+  }
+
+  private record ClocksSet(Set<Condition> conditions) {}
+
+  private static Set<Condition> set(Clocks clocks) {
     return clocks.all().keySet().stream()
         .filter(node -> clocks.adjustment(node).filter(m -> !m.jump().isZero()).isPresent())
         .map(node -> Condition.node("clock", node))

@@ -58,10 +58,14 @@ public final class VgPlanner {
         layers.name(),
         SnapshotTags.cluster(context.cluster().name()),
         context.cluster().nodesOf(layers.group()).stream()
-            .flatMap(node -> context.facts(node).stream())
             .flatMap(
-                facts ->
-                    LvmFacts.of(facts).foreignDuplicates(VgLayers.all(context.cluster())).stream())
+                node ->
+                    context.facts(node).stream()
+                        .flatMap(
+                            facts ->
+                                LvmFacts.of(facts)
+                                    .foreignDuplicates(VgLayers.on(context.cluster(), node))
+                                    .stream()))
             .distinct()
             .sorted()
             .toList(),
