@@ -1,5 +1,6 @@
 package io.cairn.graph;
 
+import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.unit.Size;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -11,8 +12,10 @@ import java.util.SequencedMap;
  *
  * @param disks the sizes of its data disks, by name
  * @param flavor its flavor, if it differs from the provider's default
+ * @param address the address that the file declares for it; otherwise the cloud chooses one
  */
-public record InstanceSpec(SequencedMap<String, Size> disks, Optional<String> flavor) {
+public record InstanceSpec(
+    SequencedMap<String, Size> disks, Optional<String> flavor, Optional<IpAddress> address) {
   public InstanceSpec {
     disks = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(disks));
   }

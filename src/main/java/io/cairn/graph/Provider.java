@@ -1,6 +1,8 @@
 package io.cairn.graph;
 
+import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
+import java.util.List;
 import java.util.Optional;
 
 /** The cloud provider that creates the nodes. */
@@ -20,6 +22,7 @@ public sealed interface Provider {
    * @param external the external network for public IPs; empty if the private addresses are
    *     reachable
    * @param subnet the private subnet
+   * @param dns the name servers that its DHCP hands out; empty for those of the cloud
    * @param fence the cloud user for fencing
    * @param key the SSH public key file to authorize; one of the user's own if omitted
    */
@@ -29,9 +32,14 @@ public sealed interface Provider {
       String flavor,
       Optional<String> external,
       Subnet subnet,
+      List<IpAddress> dns,
       Optional<String> key,
       Optional<String> fence,
       String user,
       boolean verifiesHostKeys)
-      implements Provider {}
+      implements Provider {
+    public OpenStack {
+      dns = List.copyOf(dns);
+    }
+  }
 }

@@ -23,12 +23,13 @@ class CloudFailuresLabTest {
     return """
     cluster: one
     provider:
-      openstack: { cloud: shop, image: debian-13, flavor: m1.small, external: public, user: root, key: %s }
-    nodes: { web1: { disks: { www: 1G } } }
+      openstack: { cloud: shop, image: debian-13, flavor: m1.small, external: public, dns: [192.0.2.53], user: root, key: %s }
+    nodes: { web1: { address: 10.20.0.4, disks: { www: 1G } } }
     networks: { lan: { subnet: 10.20.0.0/24, interface: ens3 } }
     layers:
       www: { type: ext4, over: /dev/disk/by-id/virtio-www, mount: /srv/www }
       ip:  { type: address, over: www, network: lan, address: 10.20.0.30, external: true }
+    firewall: [443, 53/udp, 6000-6010 from 192.0.2.0/24]
     """
         .formatted(key);
   }
@@ -89,12 +90,26 @@ class CloudFailuresLabTest {
   void goesOnAfterEachFailure() throws IOException {
     Program program = Program.of("one.yaml", file(bed.key()));
     eachFailsOnce();
+    String client = "'%s/bin/real' --os-cloud shop ".formatted(bed.folder());
+    // another cluster's instance of the same name
+    String other =
+        bed.shell(
+                client
+                    + "--os-compute-api-version 2.37 server create --image debian-13 --flavor m1.small --no-network -f value -c id web1 2> /dev/null")
+            .text()
+            .strip();
     untilItSays("NODE-01", program, "apply", "--yes");
+    assertThat(bed.ask("server show " + other).path("volumes_attached")).isEmpty();
+    bed.shell(client + "server delete --wait " + other);
+    assertThat(bed.ask("port show cairn-one-web1").findValuesAsText("ip_address"))
+        .contains("10.20.0.4");
+    assertThat(bed.ask("subnet show cairn-one").path("dns_nameservers").toString())
+        .contains("192.0.2.53");
     for (String kind : ONE_OF_EACH) {
       assertThat(bed.ask(kind + " list")).as(kind).hasSize(1);
     }
     assertThat(bed.ask("floating ip list")).hasSize(2);
-    assertThat(bed.ask("security group rule list cairn-one --ingress")).hasSize(3);
+    assertThat(bed.ask("security group rule list cairn-one --ingress")).hasSize(6);
     assertThat(program.run(bed.cairn(program, "plan")).text()).doesNotContain("[cloud]");
 
     untilItSays("has nothing of", program, "destroy", "--machines", "one", "--yes");

@@ -75,6 +75,12 @@ public final class Grammar {
               "The private subnet of the instances.",
               "10.1.0.0/24"),
           Key.optional(
+              "dns",
+              new Shape.ListOf(TextRule.ADDRESS),
+              "the cloud's own",
+              "The name servers of a new subnet, for a cloud that provides none.",
+              "[192.0.2.53]"),
+          Key.optional(
               "key",
               new Shape.Text(TextRule.OWN_FILE),
               "the first of id_ed25519.pub, id_ecdsa.pub and id_rsa.pub in ~/.ssh",

@@ -85,6 +85,10 @@ public final class GraphBuilder {
         text(cloud, "flavor"),
         cloud.word("external").map(Value.Word::text),
         Subnet.parse(text(cloud, "subnet")).orElseThrow(),
+        cloud.words("dns").stream()
+            .flatMap(words -> words.all().stream())
+            .flatMap(word -> Draft.address(word).stream())
+            .toList(),
         cloud.word("key").map(Value.Word::text),
         cloud.word("fence").map(Value.Word::text),
         text(cloud, "user"),
@@ -181,7 +185,10 @@ public final class GraphBuilder {
   }
 
   private static InstanceSpec machine(Value.Fields node) {
-    return new InstanceSpec(sizes(node), node.word("flavor").map(Value.Word::text));
+    return new InstanceSpec(
+        sizes(node),
+        node.word("flavor").map(Value.Word::text),
+        address(node, InstanceDefaults.DECLARED_ADDRESS));
   }
 
   /** The provider fills in the rest once the instance exists. */

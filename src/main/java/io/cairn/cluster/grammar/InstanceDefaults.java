@@ -27,6 +27,9 @@ public final class InstanceDefaults {
   /** Clouds reserve the first few addresses for the gateway and DHCP. */
   private static final int FIRST_HOST = 11;
 
+  /** No key of the file: a copy of a node's own {@code address}, which tells it from a default. */
+  static final String DECLARED_ADDRESS = "declared address";
+
   private final Fields file;
   private final Map<NodeName, ProvisionedNode> made;
 
@@ -96,6 +99,10 @@ public final class InstanceDefaults {
             node.omits("address")
                 ? DefaultsResolver.with(node, "address", new Word(node.at(), address))
                 : node;
+        Optional<Value> declared = ((Fields) entry.getValue().value()).value("address");
+        if (declared.isPresent()) {
+          node = DefaultsResolver.with(node, DECLARED_ADDRESS, declared.get());
+        }
       }
       changed.put(entry.getKey(), new Field(entry.getValue().key(), node));
     }

@@ -163,12 +163,12 @@ record CloudFacts(
         .anyMatch(rule -> text(rule, column).equals(value));
   }
 
-  /** The incoming rules by address for exactly that TCP port. */
-  List<JsonNode> rulesFor(int port) {
+  /** The incoming rules by address for exactly that protocol and port range. */
+  List<JsonNode> rulesFor(String protocol, String range) {
     return rules.stream()
         .filter(rule -> text(rule, "Direction").equals("ingress"))
-        .filter(rule -> text(rule, "IP Protocol").equals("tcp"))
-        .filter(rule -> text(rule, "Port Range").equals(port + ":" + port))
+        .filter(rule -> text(rule, "IP Protocol").equals(protocol))
+        .filter(rule -> text(rule, "Port Range").equals(range))
         .filter(rule -> text(rule, "Remote Security Group").isEmpty())
         .filter(rule -> text(rule, "Remote Address Group").isEmpty())
         .toList();
@@ -178,11 +178,13 @@ record CloudFacts(
   List<Until.Status> unfinished() {
     List<Until.Status> unfinished = new ArrayList<>();
     for (Kind kind : List.of(Kind.SERVER, Kind.VOLUME)) {
-      rows.getOrDefault(kind, Map.of())
+      all(kind)
           .forEach(
-              (name, row) ->
+              row ->
                   Optional.ofNullable(ENDS.get(text(row, "Status")))
-                      .ifPresent(status -> unfinished.add(new Until.Status(kind, name, status))));
+                      .ifPresent(
+                          status ->
+                              unfinished.add(new Until.Status(kind, text(row, "ID"), status))));
     }
     return unfinished;
   }

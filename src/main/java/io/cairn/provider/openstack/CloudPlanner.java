@@ -6,11 +6,14 @@ import io.cairn.graph.InstanceSpec;
 import io.cairn.graph.Node;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.Provider;
+import io.cairn.graph.net.IpAddress;
 import io.cairn.provider.openstack.CloudFacts.Kind;
 import io.cairn.provider.openstack.CloudStep.Until;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The planner for the cloud resources that the cluster file declares. */
 record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts, Client client) {
@@ -60,12 +63,16 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
     }
     FloatingIpPorts moving = new FloatingIpPorts(cluster, cloud, facts);
     steps.addAll(moving.reserve());
-    for (Node node : machines(cluster)) {
+    // ports with a declared address come first, or the cloud might give that address to another
+    for (Node node :
+        machines(cluster).stream()
+            .sorted(Comparator.comparing(each -> fixedAddress(each).isEmpty()))
+            .toList()) {
       steps.addAll(moving.allow(node));
       server(node, moving, steps);
     }
     for (Node node : machines(cluster)) {
-      volumes.attach(node, steps);
+      volumes.attach(node, client, steps);
     }
     return List.copyOf(steps);
   }
@@ -76,18 +83,19 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
       steps.add(CloudStep.of("Create the network", "network", "create", "--tag", all, all));
     }
     if (!facts.has(Kind.SUBNET, all)) {
+      List<String> command =
+          new ArrayList<>(
+              List.of(
+                  "subnet",
+                  "create",
+                  "--network",
+                  all,
+                  "--subnet-range",
+                  cloud.subnet().toString()));
+      cloud.dns().forEach(server -> command.addAll(List.of("--dns-nameserver", server.toString())));
+      command.addAll(List.of("--tag", all, all));
       steps.add(
-          CloudStep.of(
-              "Create the subnet " + cloud.subnet(),
-              "subnet",
-              "create",
-              "--network",
-              all,
-              "--subnet-range",
-              cloud.subnet().toString(),
-              "--tag",
-              all,
-              all));
+          new CloudStep("Create the subnet " + cloud.subnet(), command, new Until.Returned()));
     }
     cloud
         .external()
@@ -112,6 +120,10 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
     return steps;
   }
 
+  private Optional<IpAddress> fixedAddress(Node node) {
+    return node.machine().flatMap(InstanceSpec::address).filter(cloud.subnet()::contains);
+  }
+
   private void server(Node node, FloatingIpPorts moving, List<CloudStep> steps) {
     String all = names().all();
     String port = names().port(node.name());
@@ -119,6 +131,8 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
       List<String> command =
           new ArrayList<>(
               List.of("port", "create", "--network", all, "--security-group", all, "--tag", all));
+      fixedAddress(node)
+          .ifPresent(address -> command.addAll(List.of("--fixed-ip", "ip-address=" + address)));
       command.addAll(moving.options());
       command.add(port);
       steps.add(new CloudStep("Give " + node.name() + " a port", command, new Until.Returned()));
@@ -143,6 +157,9 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
                   "group=" + client.output("server group show -f value -c id " + all),
                   "--property",
                   "cairn=" + cluster.name(),
+                  // the instance is awaited by its id: another cluster may have one of that name
+                  "--format=value",
+                  "--column=id",
                   node.name().text()),
               new Until.Status(Kind.SERVER, node.name().text(), "ACTIVE")));
     }

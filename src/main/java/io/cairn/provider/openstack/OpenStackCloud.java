@@ -149,6 +149,13 @@ public final class OpenStackCloud {
       }
     }
     Map<String, JsonNode> known = client.askAll(named);
+    for (CloudStep step : steps) {
+      if (step.makes(CloudFacts.Kind.SERVER)) {
+        BootRequirements.require(
+            Objects.requireNonNull(known.get("image " + step.option("--image"))),
+            Objects.requireNonNull(known.get(step.option("--flavor"))));
+      }
+    }
     QuotaDemand needs =
         QuotaDemand.of(
             steps,
@@ -205,8 +212,9 @@ public final class OpenStackCloud {
       Task task = task(step);
       listener.begins(task);
       long start = System.nanoTime();
+      String output;
       try {
-        client.run(step.command());
+        output = client.run(step.command());
       } catch (CloudFailure e) {
         listener.ends(task, since(start), Optional.ofNullable(e.getMessage()));
         throw e;
@@ -214,7 +222,7 @@ public final class OpenStackCloud {
       listener.ends(task, since(start), Optional.empty());
       if (step.until() instanceof Until.Status wanted) {
         if (wanted.kind() == CloudFacts.Kind.SERVER) {
-          starting.add(wanted);
+          starting.add(new Until.Status(wanted.kind(), output.strip(), wanted.status()));
         } else {
           await(wanted);
         }

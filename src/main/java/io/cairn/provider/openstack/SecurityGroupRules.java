@@ -2,15 +2,21 @@ package io.cairn.provider.openstack;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.FirewallPorts;
+import io.cairn.graph.FirewallPorts.Transport;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Share;
 import io.cairn.graph.net.Subnet;
 import io.cairn.provider.openstack.CloudFacts.Kind;
 import io.cairn.provider.openstack.CloudStep.Until;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The planner for the security group and its rules. */
 record SecurityGroupRules(Cluster cluster, CloudFacts facts) {
@@ -48,12 +54,77 @@ record SecurityGroupRules(Cluster cluster, CloudFacts facts) {
               .orElse(List.of());
       steps.addAll(sources.isEmpty() ? open(port, all) : restricted(port, sources, all));
     }
+    for (FirewallPorts opening : furtherOpenings()) {
+      steps.addAll(allow(opening, all));
+    }
     return steps;
+  }
+
+  /**
+   * The rules of {@code firewall} that are not about a service's own port, and the clients of NFS
+   * exports. SMB and iSCSI name no addresses, and are not opened to a public network unasked.
+   */
+  private List<FirewallPorts> furtherOpenings() {
+    Set<Integer> own = ports();
+    Stream<FirewallPorts> declared =
+        cluster.firewall().stream()
+            .flatMap(firewall -> firewall.open().stream())
+            .filter(
+                rule ->
+                    rule.transport() != Transport.TCP
+                        || rule.first() != rule.last()
+                        || !own.contains(rule.first()));
+    Stream<FirewallPorts> nfs =
+        cluster.layers().values().stream()
+            .flatMap(
+                layer ->
+                    layer instanceof Layer.Export(_, _, Share.Nfs share)
+                        ? share.clients().stream()
+                            .map(
+                                client ->
+                                    new FirewallPorts(
+                                        "NFS",
+                                        Transport.TCP,
+                                        share.port(),
+                                        share.port(),
+                                        List.of(client)))
+                        : Stream.empty());
+    // Neutron refuses a rule that the group has already
+    Set<List<?>> seen = new HashSet<>();
+    return Stream.concat(declared, nfs)
+        .filter(rule -> seen.add(List.of(rule.transport(), rule.ports(), rule.from())))
+        .toList();
+  }
+
+  private List<CloudStep> allow(FirewallPorts opening, String group) {
+    String protocol = opening.transport().word();
+    String range = opening.first() + ":" + opening.last();
+    List<JsonNode> rules = facts.rulesFor(protocol, range);
+    Optional<Subnet> source = opening.from().stream().findFirst();
+    if (rules.stream().anyMatch(rule -> source.map(only -> isFor(rule, only)).orElse(true))) {
+      return List.of();
+    }
+    List<String> options = new ArrayList<>(List.of("--protocol", protocol, "--dst-port", range));
+    source.ifPresent(
+        only ->
+            options.addAll(
+                List.of(
+                    "--ethertype",
+                    only.address().isIpv4() ? "IPv4" : "IPv6",
+                    "--remote-ip",
+                    only.toString())));
+    return List.of(
+        rule(
+            "Allow %s to reach port %s/%s"
+                .formatted(
+                    source.map(Subnet::toString).orElse("any source"), opening.ports(), protocol),
+            group,
+            options.toArray(String[]::new)));
   }
 
   private List<CloudStep> open(int port, String group) {
     // a rule that was restricted, also by hand, is never widened
-    return facts.letsIn("Port Range", port + ":" + port)
+    return !facts.rulesFor("tcp", port + ":" + port).isEmpty()
         ? List.of()
         : List.of(
             rule(
@@ -73,7 +144,7 @@ record SecurityGroupRules(Cluster cluster, CloudFacts facts) {
 
   /** The new rules come first, so that the declared clients are never shut out. */
   private List<CloudStep> restricted(int port, List<Subnet> sources, String group) {
-    List<JsonNode> rules = facts.rulesFor(port);
+    List<JsonNode> rules = facts.rulesFor("tcp", port + ":" + port);
     List<CloudStep> steps = new ArrayList<>();
     for (Subnet source : sources) {
       if (rules.stream().noneMatch(rule -> isFor(rule, source))) {
@@ -119,12 +190,14 @@ record SecurityGroupRules(Cluster cluster, CloudFacts facts) {
     return new CloudStep(says, command, new Until.Returned());
   }
 
-  /** The ports of SSH and of the services. */
+  /** The ports of SSH, of the services and of the load balancers. */
   private SequencedSet<Integer> ports() {
     SequencedSet<Integer> ports = new LinkedHashSet<>(List.of(SSH));
     for (Layer layer : cluster.layers().values()) {
       if (layer instanceof Layer.Service service) {
         service.port().ifPresent(ports::add);
+      } else if (layer instanceof Layer.Address address) {
+        ports.addAll(address.balance());
       }
     }
     return ports;

@@ -61,15 +61,18 @@ record Volumes(Cluster cluster, CloudFacts facts) {
     return Math.ceilDiv(size.bytes(), GIB);
   }
 
-  /** Attaches the volumes to their instances. */
-  void attach(Node node, List<CloudStep> steps) {
+  /** Attaches the volumes. The instance is found by its port, whose name is the cluster's own. */
+  void attach(Node node, Client client, List<CloudStep> steps) {
+    String server =
+        client.output(
+            "port show -f value -c device_id " + new ResourceNames(cluster).port(node.name()));
     for (String disk : node.machine().orElseThrow().disks().keySet()) {
       String volume = new ResourceNames(cluster).volume(node.name(), disk);
       if (!facts.isAttached(volume, node.name())) {
         steps.add(
             new CloudStep(
                 "Attach %s to %s".formatted(disk, node.name()),
-                List.of("server", "add", "volume", node.name().text(), volume),
+                List.of("server", "add", "volume", server, volume),
                 new Until.Status(Kind.VOLUME, volume, "in-use")));
       }
     }

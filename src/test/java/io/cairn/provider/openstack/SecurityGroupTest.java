@@ -29,7 +29,7 @@ class SecurityGroupTest {
     return new SecurityGroupRules(
             Stack.file(file).context().cluster(), new CloudFacts(Map.of(), true, rules, Map.of()))
         .steps().stream()
-            .filter(step -> step.says().contains("5432"))
+            .filter(step -> step.says().matches(".*port (?!22$).*"))
             .map(step -> String.join(" ", step.command().subList(3, step.command().size())))
             .toList();
   }
@@ -57,6 +57,15 @@ class SecurityGroupTest {
             "create --protocol tcp --dst-port 5432 --ethertype IPv4 --remote-ip 192.0.2.0/24 cairn-shop",
             "delete rule-0.0.0.0/0");
     assertThat(commands("[5432 from 192.0.2.0/24]", "192.0.2.0/24")).isEmpty();
+  }
+
+  @Test
+  void theFirewallsOtherPortsAreOpenedToo() {
+    assertThat(commands("[443, 5432/udp, 6000-6010 from 192.0.2.0/24]", "0.0.0.0/0"))
+        .containsExactly(
+            "create --protocol tcp --dst-port 443:443 cairn-shop",
+            "create --protocol udp --dst-port 5432:5432 cairn-shop",
+            "create --protocol tcp --dst-port 6000:6010 --ethertype IPv4 --remote-ip 192.0.2.0/24 cairn-shop");
   }
 
   @Test
