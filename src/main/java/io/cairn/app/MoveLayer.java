@@ -101,15 +101,7 @@ public record MoveLayer(Invocation invocation, String layer, String node, boolea
         if (!cancelled.isComplete()) {
           session.reportIncomplete(cancelled);
         }
-        session
-            .reporter()
-            .warn(
-                running
-                    .map(
-                        "the live migration did not complete; the VM runs on %s. With --offline, 'cairn move' and 'cairn maintain' restart the VM on the other node."
-                            ::formatted)
-                    .orElse(
-                        "the live migration did not complete, and the VM is not known to run: see 'cairn status' now."));
+        session.reporter().warn(afterMigration(running, move.to()));
       }
       case Move.Outcome.Moved(var downtime) -> {
         session.say(
@@ -136,5 +128,18 @@ public record MoveLayer(Invocation invocation, String layer, String node, boolea
       }
     }
     return Result.FAILED;
+  }
+
+  private static String afterMigration(Optional<NodeName> running, NodeName target) {
+    if (running.isEmpty()) {
+      return "the live migration did not complete, and the VM is not known to run: see 'cairn status' now.";
+    }
+    return running.get().equals(target)
+        ? "the VM runs on " + target + ", but not every step has succeeded: see 'cairn status'."
+        : "not moved; the VM runs on "
+            + running.get()
+            + ". With --offline it is restarted on "
+            + target
+            + " instead.";
   }
 }
