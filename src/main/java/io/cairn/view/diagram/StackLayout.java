@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.eclipse.elk.alg.layered.LayeredLayoutProvider;
 import org.eclipse.elk.alg.layered.options.EdgeStraighteningStrategy;
 import org.eclipse.elk.alg.layered.options.FixedAlignment;
@@ -46,6 +47,9 @@ final class StackLayout {
   private static final double TITLE = 64;
   private static final double HEAD = 56;
   private static final double NOTE = 17;
+
+  /** The font size of a node's name. */
+  private static final double NODE_SIZE = 16;
 
   private final Drawing drawing;
   private final ElkNode root = ElkGraphUtil.createGraph();
@@ -98,6 +102,7 @@ final class StackLayout {
       layered.layout(panel, new BasicProgressMonitor());
       panel.setProperty(LayeredOptions.PORT_CONSTRAINTS, PortConstraints.FIXED_POS);
     }
+    drawing.panels().stream().filter(panel -> panel.boxes().isEmpty()).forEach(this::fitHeading);
     options(root, Direction.RIGHT, new ElkPadding(TITLE, MARGIN, MARGIN, MARGIN));
     root.setProperty(LayeredOptions.NODE_PLACEMENT_STRATEGY, NodePlacementStrategy.NETWORK_SIMPLEX);
     layered.layout(root, new BasicProgressMonitor());
@@ -108,6 +113,16 @@ final class StackLayout {
             .map(panel -> place(panel, Objects.requireNonNull(texts.get(panel.node()))))
             .toList(),
         drawing.wires().stream().map(this::place).toList());
+  }
+
+  /** A node without layers, such as a witness, has no boxes that make it as wide as its heading. */
+  private void fitHeading(Panel panel) {
+    double name = TextMetrics.width(panel.node().text(), NODE_SIZE) * TextMetrics.BOLD;
+    double widest =
+        Stream.concat(Stream.of(panel.place()), panel.notes().stream().map(note -> note.text()))
+            .mapToDouble(text -> TextMetrics.width(text, DiagramBoxText.TEXT_SIZE))
+            .reduce(name, Math::max);
+    Objects.requireNonNull(panels.get(panel.node())).setWidth(Math.ceil(widest) + 2 * MARGIN);
   }
 
   private static void options(ElkNode graph, Direction direction, ElkPadding padding) {
