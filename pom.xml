@@ -20,6 +20,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <picocli.version>4.7.7</picocli.version>
     <elk.version>0.12.1</elk.version>
+    <slf4j.version>2.0.17</slf4j.version>
     <errorprone.version>2.45.0</errorprone.version>
     <nullaway.version>0.12.15</nullaway.version>
     <!-- what ./test narrows: which JUnit tags run -->
@@ -57,6 +58,36 @@
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-exposition-textformats</artifactId>
       <version>1.10.0</version>
+    </dependency>
+    <!-- `serve` (docs/decisions/0035); no other command loads a class of these -->
+    <dependency>
+      <groupId>org.eclipse.jetty</groupId>
+      <artifactId>jetty-server</artifactId>
+      <version>12.1.16</version>
+    </dependency>
+    <!-- Jetty logs through SLF4J, which warns at the start without a provider of its own version -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <version>${slf4j.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <version>${slf4j.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.samskivert</groupId>
+      <artifactId>jmustache</artifactId>
+      <version>1.16</version>
+    </dependency>
+    <!-- io.cairn.web.Assets names this version -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>htmx.org</artifactId>
+      <version>2.0.10</version>
+      <scope>runtime</scope>
     </dependency>
     <!-- the layout of `diagram` (docs/decisions/0011); last, so that no other command opens these files -->
     <dependency>

@@ -63,9 +63,11 @@ class ArchitectureTest {
           entry("provider", Set.of("host")),
           entry("proposal", Set.of("engine", ANY_ENGINE)),
           entry("handover", Set.of("proposal", "engine", ANY_ENGINE)),
+          entry("web", Set.of("app", "view", "plan", "engine")),
           entry(
               "cli",
               Set.of(
+                  "web",
                   "app",
                   "cluster",
                   "drill",
@@ -166,6 +168,19 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("picocli..")
+        .check(CAIRN);
+  }
+
+  /** No other command may pay for loading the web server. */
+  @Test
+  void onlyServeKnowsTheWebServer() {
+    noClasses()
+        .that(resideOutsideOfPackages("io.cairn.web.."))
+        .and()
+        .doNotHaveSimpleName("ServeCommand")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("io.cairn.web..", "org.eclipse.jetty..", "com.samskivert..")
         .check(CAIRN);
   }
 

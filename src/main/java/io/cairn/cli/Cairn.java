@@ -30,6 +30,7 @@ import io.cairn.cli.command.RenameCommand;
 import io.cairn.cli.command.ReplaceCommand;
 import io.cairn.cli.command.ResolveCommand;
 import io.cairn.cli.command.RunbookCommand;
+import io.cairn.cli.command.ServeCommand;
 import io.cairn.cli.command.ShrinkCommand;
 import io.cairn.cli.command.SnapshotCommand;
 import io.cairn.cli.command.StatusCommand;
@@ -85,6 +86,7 @@ public final class Cairn implements Callable<Integer>, RootCommand {
           PlanCommand.class,
           ApplyCommand.class,
           StatusCommand.class,
+          ServeCommand.class,
           SurveyCommand.class,
           MoveCommand.class,
           MaintainCommand.class,

@@ -118,6 +118,11 @@ public record LayerState(
     }
   }
 
-  /** The replica of a DRBD resource on one node. */
-  public record Replica(DiskState disk) {}
+  /**
+   * The replica of a DRBD resource on one node.
+   *
+   * @param isConnected whether it has a connection to its peer; without one, a disk that is
+   *     UpToDate may still lack the peer's latest writes
+   */
+  public record Replica(DiskState disk, boolean isConnected) {}
 }

@@ -44,7 +44,7 @@ public final class FindingText {
   }
 
   /** Sorts errors first; the sort is stable, so findings about a file stay in line order. */
-  static List<Finding> sorted(List<Finding> findings) {
+  public static List<Finding> sorted(List<Finding> findings) {
     return findings.stream().distinct().sorted(Comparator.comparing(Finding::severity)).toList();
   }
 
@@ -66,7 +66,8 @@ public final class FindingText {
     return lines;
   }
 
-  private static String placed(Finding finding) {
+  /** The location, and the value seen there. */
+  public static String placed(Finding finding) {
     return Stream.of(finding.place(), finding.seen())
         .filter(text -> !text.isEmpty())
         .collect(Collectors.joining(": "));

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * real nodes answered at a certain moment, and what Cairn says of it and would do. {@code
  * bin/capture} records one; CONTRIBUTING.md tells how.
  */
-class PlanCasesTest {
+public class PlanCasesTest {
   private static final Path CASES = Path.of("src/test/resources/cases/plan");
   static final Screen SCREEN = Screen.plain(120);
   private static final Engines ENGINES = AllEngines.build();
@@ -45,7 +45,7 @@ class PlanCasesTest {
   private static final Pattern SECRET =
       Pattern.compile("shared-secret\\s+(\"(?!@CAIRN_SECRET:)|[^\"\\s;*]+;)");
 
-  static List<Path> cases() throws IOException {
+  public static List<Path> cases() throws IOException {
     try (Stream<Path> files = Files.walk(CASES)) {
       return files
           .filter(file -> file.endsWith("README") || file.endsWith("facts"))
@@ -106,7 +106,7 @@ class PlanCasesTest {
   }
 
   /** Copies the cluster file and the recordings of a case; the edit gets each name and text. */
-  static Path copy(Path from, Path to, BinaryOperator<String> edit) throws IOException {
+  public static Path copy(Path from, Path to, BinaryOperator<String> edit) throws IOException {
     Files.writeString(
         to.resolve("cluster.yaml"),
         edit.apply("cluster.yaml", Files.readString(from.resolve("cluster.yaml"))));
@@ -121,7 +121,7 @@ class PlanCasesTest {
   }
 
   /** What the nodes of the case were asked and answered. */
-  static Context context(Path folder) throws IOException {
+  public static Context context(Path folder) throws IOException {
     Path file = folder.resolve("cluster.yaml");
     return switch (ClusterFile.parse("cluster.yaml", Files.readString(file))) {
       case ParseResult.Parsed(var parsed) ->

@@ -112,11 +112,15 @@ public record Invocation(
     return isDryRun ? reading() : changing(command);
   }
 
+  /** The file's cluster; in the lab, with the lab's fence devices. */
+  public Cluster cluster(ClusterFile file) {
+    return isLab()
+        ? file.cluster().withNodes(node -> node.withFenceDevices(_ -> Lab.fence(node.name())))
+        : file.cluster();
+  }
+
   private Session open(ClusterFile file, NodeLock lock, ProgressListener progress) {
-    Cluster cluster =
-        isLab()
-            ? file.cluster().withNodes(node -> node.withFenceDevices(_ -> Lab.fence(node.name())))
-            : file.cluster();
+    Cluster cluster = cluster(file);
     context.keyring().pauseForPrompts(progress);
     try {
       return new Session(this, cluster, lock, progress);

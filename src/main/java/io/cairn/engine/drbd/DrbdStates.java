@@ -124,7 +124,7 @@ final class DrbdStates {
             Optional.empty(),
             findings,
             Optional.empty(),
-            Optional.of(new LayerState.Replica(minor.disk().local())));
+            Optional.of(new LayerState.Replica(minor.disk().local(), minor.isConnected())));
     return minor.progress().map(p -> state.with(p.as(what(view, on.node(), minor)))).orElse(state);
   }
 

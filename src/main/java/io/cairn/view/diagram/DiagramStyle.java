@@ -4,8 +4,8 @@ package io.cairn.view.diagram;
  * The light and dark CSS of the SVG diagram. It avoids CSS variables, which not every SVG viewer
  * supports. All text has a contrast of at least 4.5 to 1 (WCAG 2.1, 1.4.3).
  */
-final class DiagramStyle {
-  static final String CSS =
+public final class DiagramStyle {
+  public static final String CSS =
       """
       text { font: 11.5px system-ui, "Segoe UI", Roboto, "Noto Sans", "DejaVu Sans", sans-serif; fill: #1f2933; }
       .cluster { font-size: 20px; font-weight: 600; }

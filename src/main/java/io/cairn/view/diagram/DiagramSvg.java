@@ -1,6 +1,7 @@
 package io.cairn.view.diagram;
 
 import io.cairn.graph.Cluster;
+import io.cairn.graph.NodeName;
 import io.cairn.plan.Selection;
 import io.cairn.view.diagram.Drawing.Box;
 import io.cairn.view.diagram.Drawing.Use;
@@ -10,6 +11,7 @@ import io.cairn.view.diagram.StackLayout.PlacedBox;
 import io.cairn.view.diagram.StackLayout.PlacedPanel;
 import io.cairn.view.diagram.StackLayout.PlacedWire;
 import io.cairn.view.diagram.StackLayout.Point;
+import io.cairn.view.format.Json;
 import io.cairn.view.format.XmlWriter;
 import io.cairn.view.status.LiveState;
 import io.cairn.view.status.Status;
@@ -18,6 +20,7 @@ import io.cairn.view.terminal.Table.Cell;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -50,6 +53,60 @@ public final class DiagramSvg {
     Status status = live.status();
     return new DiagramSvg(Drawing.of(status.cluster(), status.selection(), Optional.of(live)))
         .text();
+  }
+
+  /**
+   * The live state as an element of a web page, which provides the heading, the legend and {@link
+   * DiagramStyle}. Each layer is a link to the fragment {@code #layer=NAME}.
+   */
+  public static String embedded(LiveState live) {
+    Status status = live.status();
+    return new DiagramSvg(Drawing.of(status.cluster(), status.selection(), Optional.of(live)))
+        .element();
+  }
+
+  private String element() {
+    double top =
+        placed.panels().stream().mapToDouble(panel -> panel.area().y()).min().orElse(0) - EDGE;
+    double height = placed.height() - top;
+    svg.open(
+        "svg",
+        "width",
+        placed.width(),
+        "height",
+        height,
+        "viewBox",
+        "0 %s %s %s"
+            .formatted(
+                XmlWriter.number(top), XmlWriter.number(placed.width()), XmlWriter.number(height)),
+        "role",
+        "group",
+        "aria-label",
+        "The storage stacks of " + drawing.name());
+    placed.panels().forEach(panel -> panel(panel, box -> linkedBox(box, panel.panel().node())));
+    placed.wires().forEach(this::wire);
+    return svg.close().toString();
+  }
+
+  private void linkedBox(PlacedBox placedBox, NodeName node) {
+    Box box = placedBox.text().box();
+    String health = box.health().map(value -> "is-" + Json.word(value)).orElse("");
+    if (box.kind() == Drawing.Kind.DISK) {
+      svg.open("g", "class", health);
+    } else {
+      svg.open(
+          "a",
+          "id",
+          "box:" + node + ":" + box.id(),
+          "class",
+          health,
+          "href",
+          "#layer=" + box.id(),
+          "aria-label",
+          box.told());
+    }
+    box(placedBox);
+    svg.close();
   }
 
   private String text() {
@@ -86,7 +143,7 @@ public final class DiagramSvg {
     String about =
         TextMetrics.shortened(drawing.about(), placed.width() - 2 * EDGE, DiagramBoxText.TEXT_SIZE);
     svg.text("text", about, "class", "faint", "x", EDGE, "y", 48.0);
-    placed.panels().forEach(this::panel);
+    placed.panels().forEach(panel -> panel(panel, this::box));
     placed.wires().forEach(this::wire);
     double y = placed.height() + 8;
     for (String line : legend) {
@@ -110,7 +167,7 @@ public final class DiagramSvg {
     return drawing.about() + ". " + nodes + ".";
   }
 
-  private void panel(PlacedPanel placedPanel) {
+  private void panel(PlacedPanel placedPanel, Consumer<PlacedBox> drawBox) {
     Area area = placedPanel.area();
     String name = placedPanel.panel().node().text();
     svg.open("g", "role", "group", "aria-label", "node " + name);
@@ -125,7 +182,7 @@ public final class DiagramSvg {
       svg.text("text", note.text(), "class", tone(note.ink()), "x", x, "y", y);
     }
     placedPanel.links().forEach(link -> line("link", link));
-    placedPanel.boxes().forEach(this::box);
+    placedPanel.boxes().forEach(drawBox);
     svg.close();
   }
 

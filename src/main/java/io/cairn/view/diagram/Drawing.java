@@ -1,5 +1,6 @@
 package io.cairn.view.diagram;
 
+import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.fact.BlockDevices;
 import io.cairn.graph.Below;
@@ -56,6 +57,7 @@ record Drawing(
    * A disk or a layer on a node.
    *
    * @param id unique on the node
+   * @param health its live state; empty for the declared state, and for a disk that is present
    * @param role as in {@code ● primary}
    * @param lines further details
    * @param fill its usage in percent
@@ -67,6 +69,7 @@ record Drawing(
       Use use,
       String name,
       String type,
+      Optional<Health> health,
       Cell role,
       List<String> lines,
       Optional<Integer> fill,
@@ -182,6 +185,7 @@ record Drawing(
           Use.IN_USE,
           path.text().substring(slash + 1),
           "disk",
+          missing ? Optional.of(Health.FAILED) : Optional.empty(),
           missing ? new Cell(Color.BAD, "✖ missing") : Cell.of(""),
           List.of(
               Stream.concat(
@@ -200,6 +204,7 @@ record Drawing(
           stacks.isInUse(layer, node) ? Use.IN_USE : Use.STANDBY,
           layer.name().text(),
           layer.typeName(),
+          stacks.live().map(_ -> state.map(LayerState::health).orElse(Health.UNKNOWN)),
           stacks.role(layer, node),
           lines(layer, node, state),
           state.flatMap(LayerState::fill).map(LayerState.Fill::percent),
@@ -252,7 +257,16 @@ record Drawing(
       List<String> labels = new ArrayList<>();
       labels.add(drbd.name() + ": protocol " + drbd.options().protocol().between(from, to));
       stacks.network(drbd).stream().limit(1).forEach(labels::add);
-      boolean broken = stacks.isSilent(from) || stacks.isSilent(to);
+      boolean broken =
+          Stream.of(from, to)
+              .anyMatch(
+                  end ->
+                      stacks.isSilent(end)
+                          || stacks
+                              .state(drbd.name(), end)
+                              .flatMap(LayerState::replica)
+                              .filter(replica -> !replica.isConnected())
+                              .isPresent());
       return new Wire(drbd.name(), from, to, labels, broken ? Use.STANDBY : Use.IN_USE);
     }
   }

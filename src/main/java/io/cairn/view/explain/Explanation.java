@@ -76,7 +76,7 @@ public record Explanation(
   }
 
   /** The layer's sizes with their calculation, and the nodes that each applies to. */
-  SequencedMap<List<String>, List<NodeName>> sizes() {
+  public SequencedMap<List<String>, List<NodeName>> sizes() {
     SequencedMap<List<String>, List<NodeName>> nodes = new LinkedHashMap<>();
     for (NodeName node : nodes()) {
       List<String> words = guide().size(new LayerSizes(cluster, node, known(node)));
@@ -101,20 +101,20 @@ public record Explanation(
     return nodes;
   }
 
-  List<Use> commandsOfCairn() {
+  public List<Use> commandsOfCairn() {
     return new LayerCommands(layer, cluster, engines).ofCairn();
   }
 
-  List<Use> commandsOnNode() {
+  public List<Use> commandsOnNode() {
     return new LayerCommands(layer, cluster, engines).ofEngine();
   }
 
-  List<String> failures() {
+  public List<String> failures() {
     return new FailureWords(layer, guide(), cluster).sentences();
   }
 
   /** The pending steps for the layer. */
-  List<StepFold> differences() {
+  public List<StepFold> differences() {
     List<Step> steps = live.map(seen -> seen.differences().of(layer.name())).orElse(List.of());
     return StepFold.of(steps.stream());
   }

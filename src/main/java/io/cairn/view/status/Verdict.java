@@ -190,7 +190,7 @@ public record Verdict(Health health, String text) {
         .collect(Collectors.joining(", "));
   }
 
-  static String word(Health health) {
+  public static String word(Health health) {
     return switch (health) {
       case OK -> "healthy";
       case BUSY -> "busy";

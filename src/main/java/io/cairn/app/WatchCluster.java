@@ -1,0 +1,137 @@
+package io.cairn.app;
+
+import io.cairn.app.file.ClusterSource;
+import io.cairn.app.port.UserException;
+import io.cairn.app.session.AppContext;
+import io.cairn.app.session.Invocation;
+import io.cairn.cluster.ClusterFile;
+import io.cairn.cluster.ParseResult;
+import io.cairn.engine.Context;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.NodeName;
+import io.cairn.host.Host;
+import io.cairn.host.NodeLock;
+import io.cairn.operate.SurveyRounds;
+import io.cairn.provider.lab.local.LabFailure;
+import io.cairn.survey.Deadlines;
+import io.cairn.survey.Surveyor;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The surveys behind {@code cairn serve}: one series for all viewers. They take no lock, and follow
+ * changes of the cluster file.
+ */
+public final class WatchCluster implements AutoCloseable {
+  /**
+   * The wait for a node in each round. ssh(1) needs 30 s to notice a dead node, and a failover by
+   * BMC is over sooner (docs/high-availability.md).
+   */
+  public static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  private final Invocation invocation;
+  private String digest;
+  private Nodes nodes;
+  private Optional<String> fileProblem = Optional.empty();
+
+  /** Parses the file; the nodes are contacted by the first survey. */
+  public WatchCluster(Invocation invocation) {
+    this.invocation = invocation;
+    this.digest = invocation.source().digest();
+    this.nodes = open(invocation.parse());
+  }
+
+  /**
+   * One survey of the cluster.
+   *
+   * @param answered the time of the answer of each node that has one
+   * @param time that of the oldest answer
+   * @param fileProblem why the file cannot be used; the context then has its last usable version
+   */
+  public record Survey(
+      Context context,
+      Map<NodeName, Instant> answered,
+      Instant time,
+      Optional<String> fileProblem) {
+    public Survey {
+      answered = Map.copyOf(answered);
+    }
+  }
+
+  private record Nodes(Cluster cluster, Collection<Host> hosts, SurveyRounds rounds) {
+    /** In the background, because closing a host waits for its running survey. */
+    void close() {
+      hosts.forEach(host -> host.threads().start(host::close));
+    }
+  }
+
+  /** The next survey, after at most {@link #PATIENCE}. */
+  public Survey next() throws InterruptedException {
+    reload();
+    SurveyRounds.Round round = nodes.rounds().next();
+    return new Survey(
+        Context.of(nodes.cluster(), round.observed(), invocation.context().engines()),
+        round.answered(),
+        round.time(),
+        fileProblem);
+  }
+
+  private void reload() {
+    ClusterSource source = invocation.source();
+    try {
+      String current = source.digest();
+      if (!current.equals(digest)) {
+        if (!(source.parsed() instanceof ParseResult.Parsed(var file))) {
+          fileProblem =
+              Optional.of(
+                  "%1$s has errors; 'cairn check %1$s' lists them.".formatted(source.path()));
+          return;
+        }
+        Nodes former = nodes;
+        nodes = open(file);
+        former.close();
+        digest = current;
+      }
+      fileProblem = Optional.empty();
+    } catch (UserException | LabFailure e) {
+      fileProblem = Optional.of(String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+    }
+  }
+
+  private Nodes open(ClusterFile file) {
+    Cluster cluster = invocation.cluster(file);
+    AppContext.Connector connector =
+        invocation.context().transport().in(invocation.place(), cluster);
+    Map<NodeName, Host> hosts = new LinkedHashMap<>();
+    cluster
+        .nodes()
+        .forEach((name, node) -> hosts.put(name, connector.to(node, new NodeLock.Reading())));
+    Surveyor surveyor =
+        new Surveyor(invocation.context().engines(), Clock.systemUTC(), Deadlines.SHORT);
+    return new Nodes(
+        cluster,
+        hosts.values(),
+        new SurveyRounds(
+            hosts.keySet(),
+            node ->
+                surveyor
+                    .survey(cluster, List.of(Objects.requireNonNull(hosts.get(node))))
+                    .nodes()
+                    .firstEntry()
+                    .getValue(),
+            Clock.systemUTC(),
+            PATIENCE));
+  }
+
+  @Override
+  public void close() {
+    nodes.close();
+  }
+}

@@ -1,0 +1,27 @@
+package io.cairn.web;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/** A response, before the headers that all responses share are added. */
+record HttpAnswer(int status, String type, String body, Map<String, String> headers) {
+  static final String HTML = "text/html; charset=utf-8";
+
+  HttpAnswer {
+    headers = Map.copyOf(headers);
+  }
+
+  static HttpAnswer ok(String type, String body) {
+    return new HttpAnswer(200, type, body, Map.of());
+  }
+
+  static HttpAnswer error(int status, String why) {
+    return new HttpAnswer(status, "text/plain; charset=utf-8", why + "\n", Map.of());
+  }
+
+  HttpAnswer with(String header, Object value) {
+    Map<String, String> all = new HashMap<>(headers);
+    all.put(header, value.toString());
+    return new HttpAnswer(status, type, body, all);
+  }
+}

@@ -1,0 +1,111 @@
+package io.cairn.web;
+
+import io.cairn.web.page.Page;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.eclipse.jetty.http.HttpException;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.util.Fields;
+
+/** The answer to each request: the access checks, and then a file, the page or the metrics. */
+final class Routes {
+  /** The version of the format that {@code Metrics} writes. */
+  private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
+
+  private final Map<String, HttpAnswer> assets = Assets.load();
+  private final ListenAddress address;
+  private final AccessToken token;
+  private final LatestSurvey latest;
+
+  Routes(ListenAddress address, AccessToken token, LatestSurvey latest) {
+    this.address = address;
+    this.token = token;
+    this.latest = latest;
+  }
+
+  HttpAnswer answer(Request request) {
+    return refusal(request)
+        .or(() -> Optional.ofNullable(assets.get(request.getHttpURI().getPath())))
+        .orElseGet(() -> withToken(request));
+  }
+
+  private Optional<HttpAnswer> refusal(Request request) {
+    HttpFields headers = request.getHeaders();
+    String host = Objects.requireNonNullElse(headers.get(HttpHeader.HOST), "");
+    // the port may differ, as behind 'ssh -L'
+    if (!address.isNamed(host.replaceFirst(":\\d+$", ""))) {
+      return Optional.of(
+          HttpAnswer.error(
+              HttpStatus.MISDIRECTED_REQUEST_421, "The Host header does not name this server."));
+    }
+    String own = address.scheme() + "://" + host;
+    if (!headers.getValuesList(HttpHeader.ORIGIN).stream().allMatch(own::equalsIgnoreCase)) {
+      return Optional.of(
+          HttpAnswer.error(HttpStatus.FORBIDDEN_403, "Requests from another origin are refused."));
+    }
+    if (request.getLength() > 0 || headers.contains(HttpHeader.TRANSFER_ENCODING)) {
+      return Optional.of(
+          HttpAnswer.error(HttpStatus.PAYLOAD_TOO_LARGE_413, "A request may not have a body.")
+              .with("Connection", "close"));
+    }
+    if (!Set.of("GET", "HEAD").contains(request.getMethod())) {
+      return Optional.of(
+          HttpAnswer.error(HttpStatus.METHOD_NOT_ALLOWED_405, "This server is read-only.")
+              .with("Allow", "GET, HEAD"));
+    }
+    return Optional.empty();
+  }
+
+  private HttpAnswer withToken(Request request) {
+    if (!token.isIn(
+        Objects.requireNonNullElse(request.getHeaders().get(HttpHeader.AUTHORIZATION), ""))) {
+      return HttpAnswer.error(
+              HttpStatus.UNAUTHORIZED_401,
+              "The token is missing or wrong. Open the link that 'cairn serve' printed.")
+          .with("WWW-Authenticate", "Bearer");
+    }
+    return switch (request.getHttpURI().getPath()) {
+      case "/live" -> live(request);
+      case "/metrics" ->
+          latest
+              .metrics()
+              .map(text -> HttpAnswer.ok(PROMETHEUS, text))
+              .orElseGet(
+                  () ->
+                      HttpAnswer.error(
+                          HttpStatus.SERVICE_UNAVAILABLE_503, "There is no recent survey."));
+      default -> HttpAnswer.error(HttpStatus.NOT_FOUND_404, "There is no such page.");
+    };
+  }
+
+  private HttpAnswer live(Request request) {
+    Fields query;
+    try {
+      query = Request.extractQueryParameters(request);
+    } catch (IllegalArgumentException | IllegalStateException | HttpException.RuntimeException _) {
+      return HttpAnswer.error(HttpStatus.BAD_REQUEST_400, "The query is malformed.");
+    }
+    Page.Viewer viewer =
+        new Page.Viewer(
+            Objects.requireNonNullElse(query.getValue("layer"), ""),
+            Objects.requireNonNullElse(query.getValue("fail"), ""),
+            Set.copyOf(query.getValuesOrEmpty("have")));
+    return latest
+        .page()
+        .map(
+            page ->
+                HttpAnswer.ok(HttpAnswer.HTML, page.changes(viewer))
+                    .with("Cairn-Surveyed", page.time().toEpochMilli())
+                    .with("Cairn-Now", latest.now().toEpochMilli())
+                    .with("Cairn-Lifetime", latest.lifetime().toMillis()))
+        .orElseGet(
+            () ->
+                HttpAnswer.error(
+                    HttpStatus.SERVICE_UNAVAILABLE_503, "The first survey is running."));
+  }
+}

@@ -1,0 +1,57 @@
+package io.cairn.web.page;
+
+import io.cairn.app.InspectCluster;
+import io.cairn.engine.Engines;
+import io.cairn.engine.LayerGuide.Use;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import io.cairn.view.explain.Explanation;
+import io.cairn.view.status.LiveState;
+import io.cairn.view.status.Verdict;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The content of {@code cairn explain --live} for one layer. */
+record LayerPanel(
+    String name,
+    String type,
+    Explanation.Purpose purpose,
+    List<OnNode> states,
+    List<Sizes> sizes,
+    List<String> failures,
+    List<Use> commands,
+    List<Use> commandsOnNode,
+    List<PlanPanel.Row> steps) {
+  /** The layer's state on one node. */
+  record OnNode(String node, Badge state, String detail) {}
+
+  /** The sentences on the layer's size that apply to these nodes. */
+  record Sizes(String nodes, List<String> sentences) {}
+
+  static LayerPanel of(LiveState live, Layer layer, Engines engines) {
+    Explanation explanation = Explanation.of(live, layer, InspectCluster.purpose(layer), engines);
+    return new LayerPanel(
+        layer.name().text(),
+        layer.typeName(),
+        explanation.purpose(),
+        live.status().layers().stream()
+            .filter(state -> state.layer().equals(layer.name()))
+            .map(
+                state ->
+                    new OnNode(state.node().text(), Badge.of(state.health()), Verdict.words(state)))
+            .toList(),
+        explanation.sizes().entrySet().stream()
+            .map(
+                entry ->
+                    new Sizes(
+                        entry.getValue().stream()
+                            .map(NodeName::text)
+                            .collect(Collectors.joining(", ")),
+                        entry.getKey()))
+            .toList(),
+        explanation.failures(),
+        explanation.commandsOfCairn(),
+        explanation.commandsOnNode(),
+        explanation.differences().stream().map(PlanPanel.Row::of).toList());
+  }
+}

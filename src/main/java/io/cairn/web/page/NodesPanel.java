@@ -1,0 +1,63 @@
+package io.cairn.web.page;
+
+import io.cairn.engine.Health;
+import io.cairn.engine.NodeState;
+import io.cairn.graph.Node;
+import io.cairn.graph.NodeName;
+import io.cairn.shell.Printable;
+import io.cairn.view.status.Status;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The nodes themselves, apart from their layers. */
+record NodesPanel(List<Row> nodes) {
+  /**
+   * One node.
+   *
+   * @param answered the time of its answer in milliseconds since the epoch; empty without one
+   * @param problems its aspects that are not healthy, or the reason why it does not answer
+   */
+  record Row(
+      String name,
+      String address,
+      boolean isWitness,
+      Badge state,
+      String answered,
+      List<String> problems) {}
+
+  static NodesPanel of(Status status, Map<NodeName, Instant> answered) {
+    Map<NodeName, List<NodeState>> aspects =
+        status.aspects().stream().collect(Collectors.groupingBy(NodeState::node));
+    Map<NodeName, String> unreachable = status.observed().unreachable();
+    List<Row> rows = new ArrayList<>();
+    for (Node node : status.cluster().nodes().values()) {
+      List<NodeState> affected =
+          aspects.getOrDefault(node.name(), List.of()).stream()
+              .filter(aspect -> aspect.health() != Health.OK)
+              .toList();
+      Health worst =
+          affected.stream().map(NodeState::health).max(Comparator.naturalOrder()).orElse(Health.OK);
+      String silence = unreachable.get(node.name());
+      rows.add(
+          new Row(
+              node.name().text(),
+              node.ssh().host(),
+              status.cluster().policy().witness().filter(node.name()::equals).isPresent(),
+              silence == null ? Badge.of(worst) : Badge.of(Health.FAILED, "does not answer"),
+              Optional.ofNullable(answered.get(node.name()))
+                  .map(time -> String.valueOf(time.toEpochMilli()))
+                  .orElse(""),
+              silence == null
+                  ? affected.stream()
+                      .map(aspect -> aspect.aspect() + ": " + aspect.detail())
+                      .toList()
+                  : List.of(Printable.text(silence))));
+    }
+    return new NodesPanel(rows);
+  }
+}

@@ -1,0 +1,121 @@
+package io.cairn.web.page;
+
+import io.cairn.app.WatchCluster;
+import io.cairn.engine.Context;
+import io.cairn.graph.Sha256;
+import io.cairn.plan.Selection;
+import io.cairn.view.status.LiveState;
+import io.cairn.view.status.Metrics;
+import io.cairn.view.status.Status;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The page for one survey, as regions that a browser replaces separately. Each is rendered on first
+ * use, once for all viewers.
+ */
+public final class Page {
+  /** Beyond this, the diagram is too wide to read. */
+  static final int MOST_NODES = 16;
+
+  /** Hexadecimal digits: enough to tell versions of a region apart. */
+  private static final int DIGEST_LENGTH = 16;
+
+  private final WatchCluster.Survey survey;
+  private final boolean isLab;
+  private final Templates templates = new Templates();
+  private final Map<String, Region> regions = new HashMap<>();
+  private @Nullable LiveState live;
+  private @Nullable String metrics;
+
+  public Page(WatchCluster.Survey survey, boolean isLab) {
+    this.survey = survey;
+    this.isLab = isLab;
+  }
+
+  /**
+   * The state of one browser.
+   *
+   * @param layer the name of the layer to explain; any other text selects none
+   * @param fault the id of the failure to assume, likewise
+   * @param digests those of the regions that it shows already
+   */
+  public record Viewer(String layer, String fault, Set<String> digests) {
+    public Viewer {
+      digests = Set.copyOf(digests);
+    }
+  }
+
+  private record Region(String id, String digest, String html) {}
+
+  /** The time of the survey's oldest answer. */
+  public Instant time() {
+    return survey.time();
+  }
+
+  // synchronized here and below: the engines cache what they derive from the shared context
+  public synchronized String metrics() {
+    if (metrics == null) {
+      metrics = Metrics.of(survey.context(), survey.time());
+    }
+    return metrics;
+  }
+
+  /** The regions that differ from the viewer's, for htmx to swap out of band. */
+  public synchronized String changes(Viewer viewer) {
+    Context context = survey.context();
+    LiveState state = live();
+    Status status = state.status();
+    return Stream.of(
+            region(
+                "summary",
+                "",
+                () -> SummaryPanel.of(state, survey.fileProblem().orElse(""), isLab)),
+            region("stack", "", () -> StackPanel.of(state)),
+            region("nodes", "", () -> NodesPanel.of(status, survey.answered())),
+            region("storage", "", () -> StoragePanel.of(status, context)),
+            region("findings", "", () -> FindingsPanel.of(status)),
+            region("plan", "", () -> PlanPanel.of(state.differences(), context)),
+            explanation(viewer.layer()))
+        .filter(region -> !viewer.digests().contains(region.digest()))
+        .map(region -> templates.render("region", region))
+        .collect(Collectors.joining());
+  }
+
+  private Region explanation(String name) {
+    Context context = survey.context();
+    return context.cluster().layers().values().stream()
+        .filter(layer -> layer.name().text().equals(name))
+        .findFirst()
+        .map(
+            layer ->
+                region(
+                    "explain",
+                    name,
+                    () -> Map.of("layer", LayerPanel.of(live(), layer, context.engines()))))
+        .orElseGet(() -> region("explain", "", () -> Map.of("layer", false)));
+  }
+
+  private LiveState live() {
+    if (live == null) {
+      live = LiveState.of(survey.context(), Selection.ALL);
+    }
+    return live;
+  }
+
+  /** The variant is never a viewer's own text, which could fill the cache. */
+  private Region region(String id, String variant, Supplier<Object> content) {
+    return regions.computeIfAbsent(
+        id + " " + variant,
+        _ -> {
+          String html = templates.render(id, content.get());
+          return new Region(id, Sha256.hex(id + html).substring(0, DIGEST_LENGTH), html);
+        });
+  }
+}

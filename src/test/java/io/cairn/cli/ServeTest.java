@@ -1,0 +1,105 @@
+package io.cairn.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The command, with nodes that are folders. */
+@Timeout(120)
+class ServeTest {
+  @Test
+  void followsTheNodesAndTheClusterFile(@TempDir Path folder) throws Exception {
+    Desk desk = new Desk(folder);
+    Path dead = Files.createFile(desk.node("node2").resolve("dead"));
+    Path token = folder.resolve("token");
+    String address = "127.0.0.1:" + freePort();
+    FutureTask<Desk.Said> serve =
+        new FutureTask<>(
+            () ->
+                desk.cairn(
+                    "serve",
+                    "--listen",
+                    address,
+                    "--token-file",
+                    token.toString(),
+                    "--interval",
+                    "1"));
+    Thread thread = Thread.ofPlatform().start(serve);
+    try (HttpClient client = HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build()) {
+      Viewer viewer = new Viewer(client, "http://" + address, token);
+      viewer.await("/metrics", "cairn_node_up{cluster=\"erp\",node=\"node2\"} 0");
+      Files.delete(dead);
+      viewer.await("/metrics", "cairn_node_up{cluster=\"erp\",node=\"node2\"} 1");
+
+      String text = Files.readString(desk.file());
+      Files.writeString(desk.file(), text + "nonsense: 1\n");
+      viewer.await("/live", "cluster.yaml has errors");
+      Files.writeString(desk.file(), text.replace("cluster: erp", "cluster: renamed"));
+      assertThat(viewer.await("/live", "<h1>renamed:")).doesNotContain("has errors");
+    } finally {
+      thread.interrupt();
+      thread.join();
+    }
+    assertThat(serve.get().out()).isEqualTo("http://" + address + "/#token=TOKEN\n");
+    assertThat(desk.marks("node1")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--interval, 0, the pause is from 1",
+    "--listen, nonsense, expected an IP address",
+    "--tls-key, key.pem, TLS needs both"
+  })
+  void refusesWrongOptions(String option, String value, String words, @TempDir Path folder)
+      throws IOException {
+    Desk.Said said = new Desk(folder).cairn("serve", option, value);
+    assertThat(said.exit()).isEqualTo(1);
+    assertThat(said.err()).contains(words);
+  }
+
+  private static int freePort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    }
+  }
+
+  private record Viewer(HttpClient client, String url, Path token) {
+    String await(String path, String words) throws IOException, InterruptedException {
+      String body = get(path);
+      while (!body.contains(words)) {
+        TimeUnit.MILLISECONDS.sleep(100);
+        body = get(path);
+      }
+      return body;
+    }
+
+    private String get(String path) throws IOException, InterruptedException {
+      try {
+        HttpRequest request =
+            HttpRequest.newBuilder(URI.create(url + path))
+                .header("Authorization", "Bearer " + Files.readString(token).strip())
+                .build();
+        return client.send(request, HttpResponse.BodyHandlers.ofString()).body();
+      } catch (NoSuchFileException | ConnectException _) {
+        return "the server has not started yet";
+      }
+    }
+  }
+}

@@ -1,0 +1,41 @@
+package io.cairn.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cairn.cli.PlanCasesTest;
+import io.cairn.engine.Context;
+import io.cairn.graph.LayerName;
+import io.cairn.view.status.Status;
+import io.cairn.view.status.Verdict;
+import io.cairn.web.page.Page;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The page of every recorded case. */
+class PageTest {
+  static List<Path> cases() throws IOException {
+    return PlanCasesTest.cases();
+  }
+
+  @ParameterizedTest
+  @MethodSource("cases")
+  void showsTheVerdictAndTheFindingsOfStatus(Path name) throws IOException {
+    Context context = PlanCasesTest.context(Served.CASES.resolve(name));
+    Status status = Status.of(context);
+    Page page = new Page(Served.survey(context, Instant.EPOCH), false);
+    for (LayerName layer : context.cluster().layers().keySet()) {
+      assertThat(page.changes(new Page.Viewer(layer.text(), "", Set.of())))
+          .contains("href=\"#layer=" + layer + "\"", "<h2>" + layer + " <small>");
+    }
+    String html = page.changes(new Page.Viewer("", "", Set.of()));
+    assertThat(html.contains("<em>healthy</em>")).isEqualTo(Verdict.of(status).isHealthy());
+    assertThat(status.findings())
+        .allSatisfy(finding -> assertThat(html).contains(">" + finding.code() + "<"));
+    assertThat(html).doesNotContain("<style", " style=\"", "<script");
+  }
+}

@@ -1,0 +1,71 @@
+package io.cairn.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cairn.app.WatchCluster;
+import io.cairn.cli.PlanCasesTest;
+import io.cairn.engine.Context;
+import io.cairn.graph.NodeName;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** A server on a free loopback port that shows recorded cases, with a clock that the test moves. */
+final class Served implements AutoCloseable {
+  static final Path CASES = Path.of("src/test/resources/cases/plan");
+
+  final AccessToken token = AccessToken.random();
+  private final AtomicReference<Instant> now =
+      new AtomicReference<>(Instant.parse("2026-12-01T12:00:00Z"));
+  private final LatestSurvey latest =
+      new LatestSurvey(Duration.ofSeconds(5), false, () -> Objects.requireNonNull(now.get()));
+  private final List<RuntimeException> bugs = new CopyOnWriteArrayList<>();
+  final WebServer server;
+
+  Served() {
+    this(ListenAddress.plain("127.0.0.1:0"));
+  }
+
+  Served(ListenAddress address) {
+    server = new WebServer(address, token, latest, bugs::add);
+  }
+
+  static WatchCluster.Survey survey(Context context, Instant time) {
+    Map<NodeName, Instant> answered = new HashMap<>();
+    context.cluster().nodes().keySet().stream()
+        .filter(node -> context.facts(node).isPresent())
+        .forEach(node -> answered.put(node, time));
+    return new WatchCluster.Survey(context, answered, time, Optional.empty());
+  }
+
+  void show(String name) throws IOException {
+    show(PlanCasesTest.context(CASES.resolve(name)));
+  }
+
+  void show(Context context) {
+    latest.set(survey(context, latest.now()));
+  }
+
+  void pass(Duration time) {
+    now.set(latest.now().plus(time));
+  }
+
+  int port() {
+    return URI.create(server.url()).getPort();
+  }
+
+  @Override
+  public void close() {
+    server.close();
+    assertThat(bugs).isEmpty();
+  }
+}
