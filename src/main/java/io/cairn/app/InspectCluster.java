@@ -9,12 +9,14 @@ import io.cairn.app.session.Session;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
 import io.cairn.cluster.grammar.LayerPage;
+import io.cairn.engine.Context;
 import io.cairn.engine.fact.Observed;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.plan.Selection;
 import io.cairn.survey.Recording;
 import io.cairn.view.explain.Explanation;
+import io.cairn.view.explain.Risks;
 import io.cairn.view.status.LiveState;
 import io.cairn.view.status.Metrics;
 import io.cairn.view.status.Status;
@@ -101,6 +103,19 @@ public record InspectCluster(Invocation invocation, SelectedNames names) {
       Layer layer = session.layer(name);
       LiveState seen = LiveState.of(session.connection().quickSurvey(), Selection.ALL);
       return Explanation.of(seen, layer, purpose(layer), AllEngines.build());
+    }
+  }
+
+  /** The effect of each single failure on the cluster as declared, from the file alone. */
+  public Risks risksDeclared() {
+    return Risks.of(invocation.source().parse().cluster(), invocation.context().engines());
+  }
+
+  /** The effect of each single failure on the cluster in its present state. */
+  public Risks risksLive() {
+    try (Session session = invocation.reading()) {
+      Context context = session.connection().quickSurvey();
+      return Risks.of(LiveState.of(context, Selection.ALL), context);
     }
   }
 

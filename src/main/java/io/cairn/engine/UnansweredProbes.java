@@ -86,8 +86,16 @@ public record UnansweredProbes(Context context) {
         .toList();
   }
 
-  /** The engine's figures, except those of nodes where one of its replies is missing. */
-  public List<Measured.Measurement> measurements(Engine engine) {
+  /**
+   * The figures of all engines, except those of nodes where one of the engine's replies is missing.
+   */
+  public List<Measured.Measurement> measurements() {
+    return context.engines().all().stream()
+        .flatMap(engine -> measurements(engine).stream())
+        .toList();
+  }
+
+  private List<Measured.Measurement> measurements(Engine engine) {
     return engine instanceof Measured measured
         ? measured.measurements(context).stream()
             .filter(figure -> missing(engine, figure.node()).isEmpty())

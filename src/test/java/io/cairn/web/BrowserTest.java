@@ -146,6 +146,24 @@ class BrowserTest {
   }
 
   @Test
+  void theSelectedFailureFollowsTheStateOfTheCluster() throws IOException {
+    try (Served served = new Served()) {
+      served.show("erp/applied");
+      Chromium browser = open(served);
+      browser.awaitText("If node node1 fails");
+      browser.eval(
+          "document.getElementById('fail:disk:node1:/dev/disk/by-id/virtio-store1').focus()");
+      browser.press("Enter", 13);
+      browser.awaitText("DRBD serves I/O from the replica on node2.");
+
+      served.show("erp/resync-running");
+      browser.awaitText("No other replica is known to be up to date.");
+      assertThat(browser.text()).contains("If disk /dev/disk/by-id/virtio-store1 of node1 fails");
+      assertThat(browser.errors()).isEmpty();
+    }
+  }
+
+  @Test
   void markupFromANodeStaysText(@TempDir Path folder) throws IOException {
     PlanCasesTest.copy(
         Served.CASES.resolve("erp/node-off"),

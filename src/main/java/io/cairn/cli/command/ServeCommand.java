@@ -24,8 +24,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "serve",
     description = {
-      "Serves a live, read-only web page of the cluster, and Prometheus metrics.",
-      "Prints a link with the access token, and runs until Ctrl-C. An address other than loopback needs TLS."
+      "Serves a live web page and Prometheus metrics.",
+      "The page is read-only. The command prints a link with the access token, and runs until Ctrl-C.",
+      "An address other than loopback needs TLS."
     },
     footer = {
       "  cairn serve                         a link for a browser on this computer",

@@ -62,7 +62,10 @@ record FailureWords(Layer layer, LayerGuide guide, Cluster cluster) {
             + joined(cluster.nodesOf(drbd))
             + "), and so do the layers over "
             + drbd.name()
-        : held.name() + " continues on its other members, and so do the layers over it";
+        : held.name()
+            + " continues on its other "
+            + (held instanceof Layer.GlusterVolume ? "bricks" : "members")
+            + ", and so do the layers over it";
   }
 
   private String node() {
@@ -106,7 +109,7 @@ record FailureWords(Layer layer, LayerGuide guide, Cluster cluster) {
     return cluster.upFrom(layer).stream().anyMatch(Layer.Drbd.class::isInstance);
   }
 
-  private static String joined(List<NodeName> nodes) {
+  static String joined(List<NodeName> nodes) {
     return nodes.stream().map(NodeName::text).collect(Collectors.joining(", "));
   }
 }

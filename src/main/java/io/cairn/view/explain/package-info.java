@@ -1,4 +1,4 @@
-/** The explanation of one layer. */
+/** The explanation of one layer, and the effects of failures. */
 @NullMarked
 package io.cairn.view.explain;
 

@@ -49,10 +49,7 @@ public final class Metrics {
     metrics.cluster(status, Differences.of(Planner.plan(context)));
     status.nodes().forEach(node -> metrics.node(status, node));
     status.layers().forEach(state -> metrics.layer(state, context.cluster().layer(state.layer())));
-    UnansweredProbes unanswered = new UnansweredProbes(context);
-    context.engines().all().stream()
-        .flatMap(engine -> unanswered.measurements(engine).stream())
-        .forEach(metrics::measured);
+    new UnansweredProbes(context).measurements().forEach(metrics::measured);
     return metrics.text();
   }
 

@@ -18,7 +18,7 @@ record LayerPanel(
     Explanation.Purpose purpose,
     List<OnNode> states,
     List<Sizes> sizes,
-    List<String> failures,
+    List<List<TextSpan>> failures,
     List<Use> commands,
     List<Use> commandsOnNode,
     List<PlanPanel.Row> steps) {
@@ -49,7 +49,7 @@ record LayerPanel(
                             .collect(Collectors.joining(", ")),
                         entry.getKey()))
             .toList(),
-        explanation.failures(),
+        explanation.failures().stream().map(TextSpan::of).toList(),
         explanation.commandsOfCairn(),
         explanation.commandsOnNode(),
         explanation.differences().stream().map(PlanPanel.Row::of).toList());

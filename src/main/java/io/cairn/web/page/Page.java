@@ -4,12 +4,15 @@ import io.cairn.app.WatchCluster;
 import io.cairn.engine.Context;
 import io.cairn.graph.Sha256;
 import io.cairn.plan.Selection;
+import io.cairn.view.explain.Risks;
 import io.cairn.view.status.LiveState;
 import io.cairn.view.status.Metrics;
 import io.cairn.view.status.Status;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -21,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * use, once for all viewers.
  */
 public final class Page {
-  /** Beyond this, the diagram is too wide to read. */
+  /** Beyond this, the diagram is too wide to read, and the list of failures too long. */
   static final int MOST_NODES = 16;
 
   /** Hexadecimal digits: enough to tell versions of a region apart. */
@@ -32,6 +35,7 @@ public final class Page {
   private final Templates templates = new Templates();
   private final Map<String, Region> regions = new HashMap<>();
   private @Nullable LiveState live;
+  private @Nullable Risks risks;
   private @Nullable String metrics;
 
   public Page(WatchCluster.Survey survey, boolean isLab) {
@@ -76,12 +80,15 @@ public final class Page {
             region(
                 "summary",
                 "",
-                () -> SummaryPanel.of(state, survey.fileProblem().orElse(""), isLab)),
+                () ->
+                    SummaryPanel.of(state, survey.fileProblem().orElse(""), isLab)
+                        .with(risks().map(WhatIfPanel::tile).stream().toList())),
             region("stack", "", () -> StackPanel.of(state)),
             region("nodes", "", () -> NodesPanel.of(status, survey.answered())),
             region("storage", "", () -> StoragePanel.of(status, context)),
             region("findings", "", () -> FindingsPanel.of(status)),
             region("plan", "", () -> PlanPanel.of(state.differences(), context)),
+            whatIf(viewer.fault()),
             explanation(viewer.layer()))
         .filter(region -> !viewer.digests().contains(region.digest()))
         .map(region -> templates.render("region", region))
@@ -100,6 +107,24 @@ public final class Page {
                     name,
                     () -> Map.of("layer", LayerPanel.of(live(), layer, context.engines()))))
         .orElseGet(() -> region("explain", "", () -> Map.of("layer", false)));
+  }
+
+  private Region whatIf(String id) {
+    List<Risks.Scenario> scenarios = risks().map(Risks::scenarios).orElse(List.of());
+    String chosen =
+        scenarios.stream()
+            .map(scenario -> scenario.fault().id())
+            .filter(id::equals)
+            .findFirst()
+            .orElse("");
+    return region("what-if", chosen, () -> WhatIfPanel.of(scenarios, chosen));
+  }
+
+  private Optional<Risks> risks() {
+    if (risks == null && survey.context().cluster().nodes().size() <= MOST_NODES) {
+      risks = Risks.of(live(), survey.context());
+    }
+    return Optional.ofNullable(risks);
   }
 
   private LiveState live() {

@@ -64,11 +64,7 @@ record StoragePanel(
   }
 
   private static List<BackupRow> backups(Status status, Context context) {
-    UnansweredProbes unanswered = new UnansweredProbes(context);
-    List<Measured.Measurement> figures =
-        context.engines().all().stream()
-            .flatMap(engine -> unanswered.measurements(engine).stream())
-            .toList();
+    List<Measured.Measurement> figures = new UnansweredProbes(context).measurements();
     return figures.stream()
         .filter(figure -> figure.kind() == Measured.Kind.LAST_BACKUP)
         .map(

@@ -9,6 +9,7 @@ import io.cairn.view.status.Status;
 import io.cairn.view.status.Verdict;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The verdict, and the figures below it.
@@ -42,6 +43,17 @@ record SummaryPanel(
         causes,
         fileProblem,
         List.of(nodes(status), layers(status), findings(status), plan(live.differences())));
+  }
+
+  /** The same summary with further tiles. */
+  SummaryPanel with(List<Tile> more) {
+    return new SummaryPanel(
+        cluster,
+        isLab,
+        health,
+        causes,
+        fileProblem,
+        Stream.concat(tiles.stream(), more.stream()).toList());
   }
 
   private static Tile nodes(Status status) {

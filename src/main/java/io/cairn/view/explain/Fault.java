@@ -1,0 +1,163 @@
+package io.cairn.view.explain;
+
+import io.cairn.graph.Cluster;
+import io.cairn.graph.DevicePath;
+import io.cairn.graph.Failover;
+import io.cairn.graph.Layer;
+import io.cairn.graph.Network;
+import io.cairn.graph.NetworkName;
+import io.cairn.graph.Node;
+import io.cairn.graph.NodeName;
+import io.cairn.graph.net.InterfaceName;
+import io.cairn.graph.net.IpAddress;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** A single failure that is assumed, to predict its effects. */
+public sealed interface Fault {
+  NodeName node();
+
+  /** Stable, and unique in the cluster, as in {@code link:db1:eth1}. */
+  String id();
+
+  /** The part of the node that fails, in a few words. */
+  String part();
+
+  /** Completes "If ... fails". */
+  String words();
+
+  /** A node crashes or loses power; its fence device still answers. */
+  record Crash(NodeName node, boolean isWitness) implements Fault {
+    @Override
+    public String id() {
+      return "node:" + node;
+    }
+
+    @Override
+    public String part() {
+      return isWitness ? "witness" : "node";
+    }
+
+    @Override
+    public String words() {
+      return part() + " " + node;
+    }
+  }
+
+  /** A node fails together with its fence device, as a server and its BMC do in a power cut. */
+  record Blackout(NodeName node) implements Fault {
+    @Override
+    public String id() {
+      return "power:" + node;
+    }
+
+    @Override
+    public String part() {
+      return "node and fence device";
+    }
+
+    @Override
+    public String words() {
+      return "node " + node + " with its fence device";
+    }
+  }
+
+  /** A declared disk fails. */
+  record Disk(NodeName node, DevicePath path) implements Fault {
+    @Override
+    public String id() {
+      return "disk:" + node + ":" + path;
+    }
+
+    @Override
+    public String part() {
+      return "disk " + path.text().substring(path.text().lastIndexOf('/') + 1);
+    }
+
+    @Override
+    public String words() {
+      return "disk " + path + " of " + node;
+    }
+  }
+
+  /**
+   * A NIC, its cable or its switch port fails, and so do all networks on it; of a bond, one member.
+   */
+  record Link(NodeName node, InterfaceName nic, List<Network> networks) implements Fault {
+    public Link {
+      networks = List.copyOf(networks);
+    }
+
+    @Override
+    public String id() {
+      return "link:" + node + ":" + nic;
+    }
+
+    @Override
+    public String part() {
+      return "link %s (%s)"
+          .formatted(
+              nic,
+              networks.stream()
+                  .map(network -> network.name().text())
+                  .collect(Collectors.joining(", ")));
+    }
+
+    @Override
+    public String words() {
+      return (isBond() ? "one member of " : "") + part() + " of " + node;
+    }
+
+    boolean isBond() {
+      return networks.stream()
+          .flatMap(network -> network.bondOn(node).stream())
+          .anyMatch(bond -> bond.members().size() > 1);
+    }
+
+    boolean carries(NetworkName name) {
+      return networks.stream().anyMatch(network -> network.name().equals(name));
+    }
+
+    boolean carries(IpAddress address) {
+      return networks.stream().anyMatch(network -> network.subnet().contains(address));
+    }
+
+    /**
+     * Whether clients reach the layer over this link. For a service without a floating IP, they are
+     * assumed to use the node's SSH address.
+     */
+    boolean serves(Layer layer, Cluster cluster) {
+      return switch (layer) {
+        case Layer.Address address -> carries(address.network());
+        case Layer.Guest guest -> guest.network().filter(this::carries).isPresent();
+        case Layer.Service service ->
+            cluster.floatingIp(service).isEmpty()
+                && cluster.above(service).stream().noneMatch(Layer.Address.class::isInstance)
+                && cluster.node(node).ssh().address().filter(this::carries).isPresent();
+        case Layer _ -> false;
+      };
+    }
+  }
+
+  /** The failures of each node, and of its declared disks and links. */
+  static List<Fault> allIn(Cluster cluster) {
+    List<Fault> faults = new ArrayList<>();
+    for (Node declared : cluster.nodes().values()) {
+      NodeName node = declared.name();
+      faults.add(new Crash(node, cluster.policy().witness().filter(node::equals).isPresent()));
+      if (cluster.failover() == Failover.AUTOMATIC && !declared.fencing().devices().isEmpty()) {
+        faults.add(new Blackout(node));
+      }
+      cluster.disksOf(node).keySet().forEach(path -> faults.add(new Disk(node, path)));
+      cluster.networks().values().stream()
+          .filter(network -> network.isOn(node))
+          .collect(
+              Collectors.groupingBy(
+                  network -> network.deviceOn(node), LinkedHashMap::new, Collectors.toList()))
+          .forEach((nic, networks) -> faults.add(new Link(node, nic, networks)));
+    }
+    return faults;
+  }
+}
