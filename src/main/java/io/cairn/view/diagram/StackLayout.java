@@ -43,8 +43,11 @@ final class StackLayout {
   static final double LABEL_SIZE = 11.5;
 
   static final double LABEL_LINE = 15;
+
+  /** The space above the nodes, for the heading. */
+  static final double TITLE = 64;
+
   private static final double MARGIN = 14;
-  private static final double TITLE = 64;
   private static final double HEAD = 56;
   private static final double NOTE = 17;
 
@@ -219,14 +222,7 @@ final class StackLayout {
       Box box = text.box();
       ElkNode at =
           Objects.requireNonNull(Objects.requireNonNull(boxes.get(panel.node())).get(box.id()));
-      placed.add(
-          new PlacedBox(
-              text,
-              new Area(
-                  node.getX() + at.getX(),
-                  node.getY() + at.getY(),
-                  at.getWidth(),
-                  at.getHeight())));
+      placed.add(new PlacedBox(text, area(at, node)));
     }
     return new PlacedPanel(
         panel,
@@ -244,8 +240,31 @@ final class StackLayout {
     points.addAll(points(between, root));
     points.addAll(points(new Plug(wire.layer(), wire.to(), PortSide.WEST)).reversed());
     ElkLabel label = between.getLabels().getFirst();
+    Point first = points.getFirst();
+    boolean isStraight = wires.size() == 1 && isClear(first, points.getLast());
+    double shift = isStraight ? first.y() - points(between, root).getFirst().y() : 0;
     return new PlacedWire(
-        wire, points, new Area(label.getX(), label.getY(), label.getWidth(), label.getHeight()));
+        wire,
+        isStraight ? List.of(first, points.getLast()) : points,
+        new Area(label.getX(), label.getY() + shift, label.getWidth(), label.getHeight()));
+  }
+
+  /**
+   * Whether a horizontal line joins the points without crossing a box. ELK puts a single port in
+   * the middle of a node's side, which would be a detour.
+   */
+  private boolean isClear(Point from, Point to) {
+    return Math.abs(from.y() - to.y()) < 0.5
+        && panels.values().stream()
+            .flatMap(panel -> panel.getChildren().stream().map(box -> area(box, panel)))
+            .filter(box -> box.y() <= from.y() && from.y() <= box.y() + box.height())
+            .noneMatch(
+                box -> from.x() < box.x() + box.width() / 2 && box.x() + box.width() / 2 < to.x());
+  }
+
+  private static Area area(ElkNode box, ElkNode panel) {
+    return new Area(
+        panel.getX() + box.getX(), panel.getY() + box.getY(), box.getWidth(), box.getHeight());
   }
 
   private List<Point> points(Plug plug) {
