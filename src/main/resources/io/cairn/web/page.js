@@ -70,6 +70,8 @@ document.addEventListener('htmx:afterRequest', ({ detail: { xhr } }) => {
     const header = (name) => Number(xhr.getResponseHeader(`Cairn-${name}`));
     survey = { time: header('Surveyed'), lifetime: header('Lifetime'), lead: header('Now') - Date.now() };
     failure = '';
+    // a diagram shrinks to fit only while its text stays legible, and then scrolls
+    document.querySelectorAll('.diagram svg').forEach((svg) => { svg.style.minWidth = `${0.75 * svg.getAttribute('width')}px`; });
     expanded.forEach((id) => element(id)?.setAttribute('open', ''));
   } else {
     failure = xhr.responseText.trim().slice(0, 200) || 'There is no connection to cairn serve.';

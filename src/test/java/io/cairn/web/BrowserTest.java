@@ -49,7 +49,7 @@ class BrowserTest {
   void aFailureAppearsOnTheOpenPage() throws IOException {
     try (Served served = new Served()) {
       served.show("automatic/witness");
-      Chromium browser = open(served);
+      Chromium browser = open(served.server.link(), 1440, 1200, "dark");
       browser.awaitText("ha: healthy");
       browser.screenshot("healthy");
       assertThat(browser.eval("location.href")).isEqualTo(served.server.url());
@@ -184,7 +184,8 @@ class BrowserTest {
     "erp/resync-running, 1440, 1000, dark",
     "lvm/applied, 1440, 1400, light",
     "backup/service, 1024, 1800, light",
-    "erp/node-off, 360, 2400, dark"
+    "vps/with-snapshots, 1440, 1600, dark",
+    "erp/node-off, 360, 1700, dark"
   })
   void thePageFitsTheScreen(String name, int width, int height, String scheme) throws IOException {
     try (Served served = new Served()) {

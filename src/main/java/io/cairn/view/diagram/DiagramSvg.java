@@ -56,18 +56,20 @@ public final class DiagramSvg {
   }
 
   /**
-   * The live state as an element of a web page, which provides the heading, the legend and {@link
-   * DiagramStyle}. Each layer is a link to the fragment {@code #layer=NAME}.
+   * The live state as an element of a web page, which provides the heading, the legend, the nodes
+   * without layers and {@link DiagramStyle}. Each layer is a link to the fragment {@code
+   * #layer=NAME}.
    */
   public static String embedded(LiveState live) {
     Status status = live.status();
-    return new DiagramSvg(Drawing.of(status.cluster(), status.selection(), Optional.of(live)))
+    return new DiagramSvg(
+            Drawing.of(status.cluster(), status.selection(), Optional.of(live))
+                .withoutEmptyPanels())
         .element();
   }
 
   private String element() {
-    double top =
-        placed.panels().stream().mapToDouble(panel -> panel.area().y()).min().orElse(0) - EDGE;
+    double top = StackLayout.TITLE - EDGE;
     double height = placed.height() - top;
     svg.open(
         "svg",

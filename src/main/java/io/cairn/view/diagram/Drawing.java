@@ -131,6 +131,15 @@ record Drawing(
         stacks.legend());
   }
 
+  Drawing withoutEmptyPanels() {
+    return new Drawing(
+        name,
+        about,
+        panels.stream().filter(panel -> !panel.boxes().isEmpty()).toList(),
+        wires,
+        legend);
+  }
+
   /** The builder of panels, boxes and wires. */
   private record Painter(Stacks stacks, Set<Layer> shown, List<NodeName> nodes) {
 

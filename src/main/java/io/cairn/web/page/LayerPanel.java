@@ -15,7 +15,9 @@ import java.util.stream.Collectors;
 record LayerPanel(
     String name,
     String type,
-    Explanation.Purpose purpose,
+    String title,
+    List<TextSpan> about,
+    List<List<TextSpan>> does,
     List<OnNode> states,
     List<Sizes> sizes,
     List<List<TextSpan>> failures,
@@ -26,14 +28,16 @@ record LayerPanel(
   record OnNode(String node, Badge state, String detail) {}
 
   /** The sentences on the layer's size that apply to these nodes. */
-  record Sizes(String nodes, List<String> sentences) {}
+  record Sizes(String nodes, List<List<TextSpan>> sentences) {}
 
   static LayerPanel of(LiveState live, Layer layer, Engines engines) {
     Explanation explanation = Explanation.of(live, layer, InspectCluster.purpose(layer), engines);
     return new LayerPanel(
         layer.name().text(),
         layer.typeName(),
-        explanation.purpose(),
+        explanation.purpose().title(),
+        TextSpan.of(explanation.purpose().about()),
+        explanation.purpose().does().stream().map(TextSpan::of).toList(),
         live.status().layers().stream()
             .filter(state -> state.layer().equals(layer.name()))
             .map(
@@ -47,7 +51,7 @@ record LayerPanel(
                         entry.getValue().stream()
                             .map(NodeName::text)
                             .collect(Collectors.joining(", ")),
-                        entry.getKey()))
+                        entry.getKey().stream().map(TextSpan::of).toList()))
             .toList(),
         explanation.failures().stream().map(TextSpan::of).toList(),
         explanation.commandsOfCairn(),

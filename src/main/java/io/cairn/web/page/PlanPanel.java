@@ -3,6 +3,7 @@ package io.cairn.web.page;
 import io.cairn.engine.Context;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Step;
+import io.cairn.engine.step.Subject;
 import io.cairn.plan.Planner;
 import io.cairn.view.format.Json;
 import io.cairn.view.plan.PlanText;
@@ -25,13 +26,20 @@ record PlanPanel(boolean isRefused, List<Row> steps, String commands) {
 
   /** The same step on several nodes. */
   record Row(
-      String sign, String mark, boolean isDisruptive, String nodes, String intent, String why) {
+      String sign,
+      String mark,
+      boolean isDisruptive,
+      String layer,
+      String nodes,
+      String intent,
+      String why) {
     static Row of(StepFold fold) {
       Step step = fold.first();
       return new Row(
           step.mark().sign(),
           Json.word(step.mark()),
           step.effect() == Effect.DISRUPTIVE,
+          step.subject() instanceof Subject.OfLayer(var layer) ? layer.text() : "",
           fold.nodes(),
           Prose.clause(step.intent()),
           fold.why());
