@@ -2,10 +2,9 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.web.Served;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -29,7 +28,7 @@ class ServeTest {
     Desk desk = new Desk(folder);
     Path dead = Files.createFile(desk.node("node2").resolve("dead"));
     Path token = folder.resolve("token");
-    String address = "127.0.0.1:" + freePort();
+    String address = "127.0.0.1:" + Served.freePort();
     FutureTask<Desk.Said> serve =
         new FutureTask<>(
             () ->
@@ -72,12 +71,6 @@ class ServeTest {
     Desk.Said said = new Desk(folder).cairn("serve", option, value);
     assertThat(said.exit()).isEqualTo(1);
     assertThat(said.err()).contains(words);
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   private record Viewer(HttpClient client, String url, Path token) {

@@ -7,6 +7,8 @@ import io.cairn.cli.PlanCasesTest;
 import io.cairn.engine.Context;
 import io.cairn.graph.NodeName;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,12 +22,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** A server on a free loopback port that shows recorded cases, with a clock that the test moves. */
-final class Served implements AutoCloseable {
+public final class Served implements AutoCloseable {
   static final Path CASES = Path.of("src/test/resources/cases/plan");
+  static final Instant START = Instant.parse("2026-12-01T12:00:00Z");
 
   final AccessToken token = AccessToken.random();
-  private final AtomicReference<Instant> now =
-      new AtomicReference<>(Instant.parse("2026-12-01T12:00:00Z"));
+  private final AtomicReference<Instant> now = new AtomicReference<>(START);
   private final LatestSurvey latest =
       new LatestSurvey(Duration.ofSeconds(5), false, () -> Objects.requireNonNull(now.get()));
   private final List<RuntimeException> bugs = new CopyOnWriteArrayList<>();
@@ -57,6 +59,13 @@ final class Served implements AutoCloseable {
 
   void pass(Duration time) {
     now.set(latest.now().plus(time));
+  }
+
+  /** A port of loopback that was free a moment ago. */
+  public static int freePort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    }
   }
 
   int port() {

@@ -17,7 +17,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -153,8 +152,7 @@ class WebServerTest {
     assertThat(get("/metrics")).startsWith("HTTP/1.1 503");
     Context context = PlanCasesTest.context(Served.CASES.resolve("automatic/witness"));
     served.show(context);
-    assertThat(get("/metrics"))
-        .endsWith("\r\n\r\n" + Metrics.of(context, Instant.parse("2026-12-01T12:00:00Z")));
+    assertThat(get("/metrics")).endsWith("\r\n\r\n" + Metrics.of(context, Served.START));
     served.pass(Duration.ofSeconds(21));
     assertThat(get("/metrics")).startsWith("HTTP/1.1 503");
   }
