@@ -252,6 +252,24 @@ class RisksTest {
   }
 
   @Test
+  void aServiceWithoutStorageContinuesOnItsOtherNode() {
+    Risks risks =
+        declared(
+            """
+            cluster: proxy
+            nodes:
+              web1: { ssh: root@10.1.0.5 }
+              web2: { ssh: root@10.1.0.6 }
+            networks:
+              lan: { subnet: 10.1.0.0/24, interface: eth0 }
+            layers:
+              nginx: { type: service, nodes: [web1, web2], unit: nginx.service, packages: [nginx], ready: 80 }
+              ip: { type: vip, over: nginx, network: lan, address: 10.1.0.30/24 }
+            """);
+    assertThat(risks.scenarios()).hasSize(4).allMatch(it -> it.outcome() == Outcome.NO_REDUNDANCY);
+  }
+
+  @Test
   void theCommandPrintsTextOrJson(@TempDir Path folder) throws IOException {
     Desk desk = new Desk(folder);
     assertThat(desk.cairn("explain").err()).contains("either a LAYER or --risks");

@@ -28,6 +28,16 @@ public sealed interface Fault {
   /** Completes "If ... fails". */
   String words();
 
+  /** Whether the other nodes may no longer reach the node. A host name may be in any network. */
+  default boolean cutsOff(Cluster cluster) {
+    List<IpAddress> addresses = cluster.node(node()).addresses();
+    return switch (this) {
+      case Crash _, Blackout _ -> true;
+      case Disk _ -> false;
+      case Link link -> addresses.isEmpty() || addresses.stream().anyMatch(link::carries);
+    };
+  }
+
   /** A node crashes or loses power; its fence device still answers. */
   record Crash(NodeName node, boolean isWitness) implements Fault {
     @Override
@@ -131,7 +141,7 @@ public sealed interface Fault {
     boolean serves(Layer layer, Cluster cluster) {
       return switch (layer) {
         case Layer.Address address -> carries(address.network());
-        case Layer.Guest guest -> guest.network().filter(this::carries).isPresent();
+        case Layer.Guest guest -> guest.nics().stream().anyMatch(one -> carries(one.network()));
         case Layer.Service service ->
             cluster.floatingIp(service).isEmpty()
                 && cluster.above(service).stream().noneMatch(Layer.Address.class::isInstance)

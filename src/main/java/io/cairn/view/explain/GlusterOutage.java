@@ -6,33 +6,16 @@ import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.view.explain.Consequence.Outcome;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 
-/** The effects of a failure on a GlusterFS volume's bricks, and on the nodes that mount it. */
+/** The effect of a failure on a GlusterFS volume's bricks. */
 record GlusterOutage(Baseline baseline, Layer.GlusterVolume volume) {
-  Stream<Consequence> of(Fault fault) {
+  Optional<Consequence> of(Fault fault) {
     Cluster cluster = baseline.cluster();
-    NodeName node = fault.node();
-    boolean isCutOff =
-        switch (fault) {
-          case Fault.Crash _, Fault.Blackout _ -> true;
-          case Fault.Disk _ -> false;
-          case Fault.Link link ->
-              cluster.node(node).addresses().isEmpty()
-                  || cluster.node(node).addresses().stream().anyMatch(link::carries);
-        };
-    boolean losesBrick = cluster.nodesOf(volume).contains(node) && (isCutOff || hitsBrick(fault));
-    return Stream.concat(
-        losesBrick ? Stream.of(brickLost(node)) : Stream.empty(),
-        cluster.above(volume).stream()
-            .filter(mount -> cluster.nodesOf(mount).contains(node))
-            .filter(
-                mount ->
-                    isCutOff
-                        || (fault instanceof Fault.Link link
-                            && cluster.upFrom(mount).stream()
-                                .anyMatch(layer -> link.serves(layer, cluster))))
-            .map(mount -> clientLost(mount, node)));
+    return cluster.nodesOf(volume).contains(fault.node())
+            && (fault.cutsOff(cluster) || hitsBrick(fault))
+        ? Optional.of(brickLost(fault.node()))
+        : Optional.empty();
   }
 
   private boolean hitsBrick(Fault fault) {
@@ -72,30 +55,5 @@ record GlusterOutage(Baseline baseline, Layer.GlusterVolume volume) {
         "The replica set continues on "
             + FailureWords.joined(left)
             + ", and cannot lose another brick.");
-  }
-
-  private Consequence clientLost(Layer mount, NodeName lost) {
-    List<Layer> layers = baseline.cluster().upFrom(mount);
-    // a floating IP is active on one node, and keepalived moves it
-    List<Layer> needed =
-        layers.stream().filter(layer -> !(layer instanceof Layer.Address)).toList();
-    List<NodeName> left =
-        baseline.cluster().nodesOf(mount).stream()
-            .filter(node -> !node.equals(lost))
-            .filter(
-                node ->
-                    needed.stream()
-                        .allMatch(
-                            layer ->
-                                baseline.isActive(layer, node)
-                                    && baseline.health(layer, node) != Health.FAILED))
-            .toList();
-    if (left.isEmpty()) {
-      return new Consequence(layers, Outcome.STOPS, "No other node is known to run these layers.");
-    }
-    return new Consequence(
-        layers,
-        left.size() > 1 ? Outcome.CONTINUES : Outcome.NO_REDUNDANCY,
-        "These layers continue on " + FailureWords.joined(left) + ".");
   }
 }

@@ -8,7 +8,6 @@ import io.cairn.graph.DrbdOptions;
 import io.cairn.graph.Failover;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
-import io.cairn.graph.net.IpAddress;
 import io.cairn.view.explain.Consequence.Outcome;
 import java.util.Comparator;
 import java.util.List;
@@ -151,7 +150,7 @@ record ResourceOutage(Baseline baseline, PacemakerOutlook pacemaker, Layer.Drbd 
               node
                   + " loses its last Corosync link, and a node must be fenced. The result depends on which node still reaches the witness or a fence device."));
     }
-    if (isAutomatic() && pacemaker.isWitness(node) && carriesAnAddress(link)) {
+    if (isAutomatic() && pacemaker.isWitness(node) && link.cutsOff(cluster())) {
       return Optional.of(otherLost(new Fault.Crash(node, true), active));
     }
     if (!nodes().contains(node)) {
@@ -204,12 +203,6 @@ record ResourceOutage(Baseline baseline, PacemakerOutlook pacemaker, Layer.Drbd 
             ? "%s, and neither can Cairn. Power it off, and run `cairn failover %s %s`."
                 .formatted(lost, resource.name(), next)
             : "%s. Run `cairn move %s %s`.".formatted(lost, resource.name(), next));
-  }
-
-  private boolean carriesAnAddress(Fault.Link link) {
-    List<IpAddress> addresses = cluster().node(link.node()).addresses();
-    // a host name may resolve to any network
-    return addresses.isEmpty() || addresses.stream().anyMatch(link::carries);
   }
 
   /** The nodes to which the active one no longer replicates. */

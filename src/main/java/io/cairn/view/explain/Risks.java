@@ -67,7 +67,9 @@ public record Risks(ClusterName cluster, boolean isLive, List<Scenario> scenario
     List<Consequence> all = new ArrayList<>(new LocalOutage(baseline, fault).all().toList());
     for (Layer layer : cluster.layers().values()) {
       if (layer instanceof Layer.GlusterVolume volume) {
-        all.addAll(new GlusterOutage(baseline, volume).of(fault).toList());
+        new GlusterOutage(baseline, volume).of(fault).ifPresent(all::add);
+      } else if (ActiveActiveOutage.isBase(layer, cluster)) {
+        new ActiveActiveOutage(baseline, layer).of(fault).ifPresent(all::add);
       } else if (layer instanceof Layer.Drbd resource
           && cluster.nodesOf(resource).size() > 1
           && cluster.thirdCopyOf(resource).isEmpty()) {
