@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.eclipse.elk.alg.layered.LayeredLayoutProvider;
 import org.eclipse.elk.alg.layered.options.EdgeStraighteningStrategy;
 import org.eclipse.elk.alg.layered.options.FixedAlignment;
@@ -42,10 +43,16 @@ final class StackLayout {
   static final double LABEL_SIZE = 11.5;
 
   static final double LABEL_LINE = 15;
+
+  /** The space above the nodes, for the heading. */
+  static final double TITLE = 64;
+
   private static final double MARGIN = 14;
-  private static final double TITLE = 64;
   private static final double HEAD = 56;
   private static final double NOTE = 17;
+
+  /** The font size of a node's name. */
+  private static final double NODE_SIZE = 16;
 
   private final Drawing drawing;
   private final ElkNode root = ElkGraphUtil.createGraph();
@@ -98,6 +105,7 @@ final class StackLayout {
       layered.layout(panel, new BasicProgressMonitor());
       panel.setProperty(LayeredOptions.PORT_CONSTRAINTS, PortConstraints.FIXED_POS);
     }
+    drawing.panels().stream().filter(panel -> panel.boxes().isEmpty()).forEach(this::fitHeading);
     options(root, Direction.RIGHT, new ElkPadding(TITLE, MARGIN, MARGIN, MARGIN));
     root.setProperty(LayeredOptions.NODE_PLACEMENT_STRATEGY, NodePlacementStrategy.NETWORK_SIMPLEX);
     layered.layout(root, new BasicProgressMonitor());
@@ -108,6 +116,16 @@ final class StackLayout {
             .map(panel -> place(panel, Objects.requireNonNull(texts.get(panel.node()))))
             .toList(),
         drawing.wires().stream().map(this::place).toList());
+  }
+
+  /** A node without layers, such as a witness, has no boxes that make it as wide as its heading. */
+  private void fitHeading(Panel panel) {
+    double name = TextMetrics.width(panel.node().text(), NODE_SIZE) * TextMetrics.BOLD;
+    double widest =
+        Stream.concat(Stream.of(panel.place()), panel.notes().stream().map(note -> note.text()))
+            .mapToDouble(text -> TextMetrics.width(text, DiagramBoxText.TEXT_SIZE))
+            .reduce(name, Math::max);
+    Objects.requireNonNull(panels.get(panel.node())).setWidth(Math.ceil(widest) + 2 * MARGIN);
   }
 
   private static void options(ElkNode graph, Direction direction, ElkPadding padding) {
@@ -204,14 +222,7 @@ final class StackLayout {
       Box box = text.box();
       ElkNode at =
           Objects.requireNonNull(Objects.requireNonNull(boxes.get(panel.node())).get(box.id()));
-      placed.add(
-          new PlacedBox(
-              text,
-              new Area(
-                  node.getX() + at.getX(),
-                  node.getY() + at.getY(),
-                  at.getWidth(),
-                  at.getHeight())));
+      placed.add(new PlacedBox(text, area(at, node)));
     }
     return new PlacedPanel(
         panel,
@@ -229,8 +240,31 @@ final class StackLayout {
     points.addAll(points(between, root));
     points.addAll(points(new Plug(wire.layer(), wire.to(), PortSide.WEST)).reversed());
     ElkLabel label = between.getLabels().getFirst();
+    Point first = points.getFirst();
+    boolean isStraight = wires.size() == 1 && isClear(first, points.getLast());
+    double shift = isStraight ? first.y() - points(between, root).getFirst().y() : 0;
     return new PlacedWire(
-        wire, points, new Area(label.getX(), label.getY(), label.getWidth(), label.getHeight()));
+        wire,
+        isStraight ? List.of(first, points.getLast()) : points,
+        new Area(label.getX(), label.getY() + shift, label.getWidth(), label.getHeight()));
+  }
+
+  /**
+   * Whether a horizontal line joins the points without crossing a box. ELK puts a single port in
+   * the middle of a node's side, which would be a detour.
+   */
+  private boolean isClear(Point from, Point to) {
+    return Math.abs(from.y() - to.y()) < 0.5
+        && panels.values().stream()
+            .flatMap(panel -> panel.getChildren().stream().map(box -> area(box, panel)))
+            .filter(box -> box.y() <= from.y() && from.y() <= box.y() + box.height())
+            .noneMatch(
+                box -> from.x() < box.x() + box.width() / 2 && box.x() + box.width() / 2 < to.x());
+  }
+
+  private static Area area(ElkNode box, ElkNode panel) {
+    return new Area(
+        panel.getX() + box.getX(), panel.getY() + box.getY(), box.getWidth(), box.getHeight());
   }
 
   private List<Point> points(Plug plug) {
