@@ -10,6 +10,7 @@ import io.cairn.app.session.FenceCredentials;
 import io.cairn.app.session.InteractiveApprover;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
+import io.cairn.app.session.WebhookUrl;
 import io.cairn.engine.Context;
 import io.cairn.graph.Cluster;
 import io.cairn.operate.Apply;
@@ -57,6 +58,7 @@ public record ApplyCluster(Invocation invocation) {
       result = ApplyOutcomes.finish(outcome, invocation.source().text(), before, session);
       if (result == Result.DONE) {
         new ExportPasswords(session).askForMissing(before, selection);
+        new WebhookUrl(session).askIfMissing(before, selection);
       }
     }
     // the unselected layers may still use a volume or an address

@@ -12,6 +12,7 @@ import io.cairn.cli.command.CompletionCommand;
 import io.cairn.cli.command.DestroyCommand;
 import io.cairn.cli.command.DiagramCommand;
 import io.cairn.cli.command.DrillCommand;
+import io.cairn.cli.command.EventsCommand;
 import io.cairn.cli.command.ExplainCommand;
 import io.cairn.cli.command.ExportPasswordCommand;
 import io.cairn.cli.command.FailoverCommand;
@@ -23,6 +24,7 @@ import io.cairn.cli.command.LabCommand;
 import io.cairn.cli.command.LoadCommand;
 import io.cairn.cli.command.MaintainCommand;
 import io.cairn.cli.command.MoveCommand;
+import io.cairn.cli.command.NotifyCommand;
 import io.cairn.cli.command.PlanCommand;
 import io.cairn.cli.command.RejoinCommand;
 import io.cairn.cli.command.ReleaseCommand;
@@ -85,6 +87,8 @@ public final class Cairn implements Callable<Integer>, RootCommand {
           PlanCommand.class,
           ApplyCommand.class,
           StatusCommand.class,
+          EventsCommand.class,
+          NotifyCommand.class,
           SurveyCommand.class,
           MoveCommand.class,
           MaintainCommand.class,

@@ -264,6 +264,11 @@ public enum Code implements MessageCode {
   NODE_UNTESTED("NODE-18", "Untested system"),
   NODE_PROBE_UNANSWERED("NODE-19", "Probe did not answer"),
 
+  NOTIFY_NOT_WATCHING("NOTIFY-01", "The watcher for alerts is not running"),
+  NOTIFY_UNDELIVERED("NOTIFY-02", "Alerts cannot be delivered"),
+  NOTIFY_NO_URL("NOTIFY-03", "The webhook URL is not set"),
+  NOTIFY_NO_SENDMAIL("NOTIFY-04", "No mail transfer agent for alerts"),
+
   RAID_UNREADABLE("RAID-01", "Arrays could not be read"),
   RAID_OTHER_MEMBERS("RAID-02", "An array of that name has other members"),
   RAID_OTHER_LAYOUT("RAID-03", "RAID level or member count differs from the declaration"),

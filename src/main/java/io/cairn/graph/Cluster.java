@@ -34,6 +34,7 @@ public final class Cluster {
   private final LabHints lab;
   private final Optional<Backup> backup;
   private final Optional<Firewall> firewall;
+  private final Optional<Notify> notifications;
   private final Optional<Provider> provider;
   private final boolean adopts;
   private final Stacking stacking;
@@ -60,10 +61,11 @@ public final class Cluster {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         false);
   }
 
-  /** A cluster with backup, firewall and provider settings. */
+  /** A cluster with backup, firewall, alert and provider settings. */
   public Cluster(
       ClusterName name,
       SequencedMap<NodeName, Node> nodes,
@@ -74,6 +76,7 @@ public final class Cluster {
       LabHints lab,
       Optional<Backup> backup,
       Optional<Firewall> firewall,
+      Optional<Notify> notifications,
       Optional<Provider> provider,
       boolean adopts) {
     this.name = name;
@@ -85,6 +88,7 @@ public final class Cluster {
     this.lab = lab;
     this.backup = backup;
     this.firewall = firewall;
+    this.notifications = notifications;
     this.provider = provider;
     this.adopts = adopts;
     for (Layer layer : layers.values()) {
@@ -98,13 +102,52 @@ public final class Cluster {
     SequencedMap<NodeName, Node> changed = new LinkedHashMap<>();
     nodes.forEach((name, node) -> changed.put(name, change.apply(node)));
     return new Cluster(
-        name, changed, networks, layers, failover, policy, lab, backup, firewall, provider, adopts);
+        name,
+        changed,
+        networks,
+        layers,
+        failover,
+        policy,
+        lab,
+        backup,
+        firewall,
+        notifications,
+        provider,
+        adopts);
   }
 
   /** A copy with other layers. */
   public Cluster withLayers(SequencedMap<LayerName, Layer> changed) {
     return new Cluster(
-        name, nodes, networks, changed, failover, policy, lab, backup, firewall, provider, adopts);
+        name,
+        nodes,
+        networks,
+        changed,
+        failover,
+        policy,
+        lab,
+        backup,
+        firewall,
+        notifications,
+        provider,
+        adopts);
+  }
+
+  /** A copy whose alerts say that they come from the lab. */
+  public Cluster withLabAlerts() {
+    return new Cluster(
+        name,
+        nodes,
+        networks,
+        layers,
+        failover,
+        policy,
+        lab,
+        backup,
+        firewall,
+        notifications.map(Notify::inLab),
+        provider,
+        adopts);
   }
 
   /** Whether the file allows the hand-over of a cluster that Cairn did not build. */
@@ -162,6 +205,11 @@ public final class Cluster {
   /** The firewall settings; empty if Cairn does not manage the firewall. */
   public Optional<Firewall> firewall() {
     return firewall;
+  }
+
+  /** The file's {@code notify} section; empty if the nodes report no events. */
+  public Optional<Notify> notifications() {
+    return notifications;
   }
 
   /** The provider that creates the nodes; empty if they all exist already. */

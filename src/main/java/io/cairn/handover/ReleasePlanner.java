@@ -52,6 +52,9 @@ public record ReleasePlanner(Context context) {
     if (nodes.stream().noneMatch(node -> node.has(FormerNode.DONE))) {
       return Optional.of("the hand-over has not ended; 'cairn apply' ends it");
     }
+    if (cluster.notifications().isPresent()) {
+      return Optional.of("remove 'notify' from the file, and apply it first");
+    }
     boolean hasWatchdog = cluster.nodes().values().stream().anyMatch(it -> it.fencing().watchdog());
     return hasWatchdog || cluster.policy().witness().isPresent() || cluster.firewall().isPresent()
         ? Optional.of(

@@ -36,6 +36,7 @@ class BootLabTest {
           "gfs2.yaml",
           "gluster.yaml",
           "backup.yaml",
+          "alerts.yaml",
           "web.yaml");
 
   /** An example on a system, as in {@code erp on debian/12}. */

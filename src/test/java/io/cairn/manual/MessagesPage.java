@@ -65,6 +65,7 @@ final class MessagesPage {
           Map.entry("LVM", "volume groups, volumes, pools, caches"),
           Map.entry("LXC", "containers"),
           Map.entry("NET", "networks"),
+          Map.entry("NOTIFY", "alerts"),
           Map.entry("NODE", "nodes"),
           Map.entry("RAID", "RAID arrays"),
           Map.entry("SERVICE", "services"),

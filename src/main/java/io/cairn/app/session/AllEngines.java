@@ -16,6 +16,7 @@ import io.cairn.engine.lxc.LxcEngine;
 import io.cairn.engine.machine.VmEngine;
 import io.cairn.engine.network.NetworkEngine;
 import io.cairn.engine.node.NodeEngine;
+import io.cairn.engine.notify.NotifyEngine;
 import io.cairn.engine.pacemaker.PacemakerEngine;
 import io.cairn.engine.raid.ExistingArrays;
 import io.cairn.engine.raid.RaidEngine;
@@ -49,6 +50,7 @@ public final class AllEngines {
                 new ExportEngine(),
                 new PacemakerEngine(),
                 new BackupEngine(),
+                new NotifyEngine(),
                 new HandOverEngine())));
   }
 }

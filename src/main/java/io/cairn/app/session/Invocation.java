@@ -115,7 +115,9 @@ public record Invocation(
   private Session open(ClusterFile file, NodeLock lock, ProgressListener progress) {
     Cluster cluster =
         isLab()
-            ? file.cluster().withNodes(node -> node.withFenceDevices(_ -> Lab.fence(node.name())))
+            ? file.cluster()
+                .withLabAlerts()
+                .withNodes(node -> node.withFenceDevices(_ -> Lab.fence(node.name())))
             : file.cluster();
     context.keyring().pauseForPrompts(progress);
     try {

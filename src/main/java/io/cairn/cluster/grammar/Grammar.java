@@ -251,6 +251,12 @@ public final class Grammar {
                   "The backup repository, schedule and retention.",
                   "{ to: \"sftp:cairn@backup.example.com:/srv/cairn\" }"),
               Key.optional(
+                  "notify",
+                  new Shape.Fields(NotifyGrammar.NOTIFY),
+                  "the nodes send no alerts",
+                  "The receivers of alerts about failovers, failures and recoveries.",
+                  "{ webhook: secret, mail: ops@example.com }"),
+              Key.optional(
                   "firewall",
                   new Shape.ListOf(TextRule.OPENING),
                   "Cairn does not manage the firewall",

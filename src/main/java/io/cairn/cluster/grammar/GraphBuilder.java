@@ -69,6 +69,7 @@ public final class GraphBuilder {
             draft.file().fields("lab").map(GraphBuilder::lab).orElse(LabHints.NONE),
             draft.file().fields("backup").map(this::backup),
             firewall(texts(draft.file(), "firewall")),
+            draft.file().fields("notify").map(NotifyGrammar::build),
             draft
                 .file()
                 .fields("provider")

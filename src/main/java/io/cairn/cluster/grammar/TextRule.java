@@ -275,6 +275,20 @@ public enum TextRule {
       "as in iqn.2026-01.com.example:host1, or eui. and 16 hexadecimal digits",
       "iqn\\.[0-9]{4}-[0-9]{2}\\.[A-Za-z0-9][A-Za-z0-9._:-]*|eui\\.[0-9A-Fa-f]{16}",
       _ -> true),
+  WEBHOOK(
+      "a webhook URL",
+      "an HTTP or HTTPS URL, as in https://ntfy.example.com/cairn; or secret, for a URL with a token or a password",
+      "secret|https?://"
+          + Patterns.HOST
+          + "(?::(?:"
+          + Patterns.PORT
+          + "))?(?:[/?][A-Za-z0-9._~%!$&'()*+,;=:/?-]*)?",
+      _ -> true),
+  MAIL(
+      "a mail address",
+      "one address, as in ops@example.com, or a local user such as root",
+      "[A-Za-z0-9_][A-Za-z0-9._%+=-]*(?:@[A-Za-z0-9][A-Za-z0-9.-]*)?",
+      _ -> true),
   LAB_DISK(
       "a disk name",
       "the last part of its path, without virtio-, as in store1",

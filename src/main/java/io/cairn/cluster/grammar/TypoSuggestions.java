@@ -82,6 +82,8 @@ final class TypoSuggestions {
           NFS_OPTION,
           SMB_USER,
           IQN,
+          WEBHOOK,
+          MAIL,
           LIBVIRT,
           DOMAIN,
           PROXMOX,

@@ -4,6 +4,7 @@ import io.cairn.cluster.grammar.BackupGrammar;
 import io.cairn.cluster.grammar.FailoverGrammar;
 import io.cairn.cluster.grammar.Grammar;
 import io.cairn.cluster.grammar.LayerGrammar;
+import io.cairn.cluster.grammar.NotifyGrammar;
 import java.util.stream.Collectors;
 
 /** The page about the cluster file as a whole. */
@@ -126,6 +127,8 @@ final class FilePage {
         + "\nThe keys of `keep`:\n\n"
         + PageWriter.keys(BackupGrammar.KEEP)
         + REPOSITORIES
+        + "\n## Alerts\n\nThe keys of `notify`. [monitoring.md](monitoring.md#alerts) lists the events.\n\n"
+        + PageWriter.keys(NotifyGrammar.NOTIFY)
         + "\n## An OpenStack cloud\n\nWith `provider: { openstack: ... }` Cairn [creates the nodes](openstack.md).\n\n"
         + PageWriter.keys(Grammar.OPENSTACK)
         + "\n## The lab\n\n"

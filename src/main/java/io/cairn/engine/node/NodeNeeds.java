@@ -10,6 +10,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.Failover;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.Notify;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
@@ -92,6 +93,10 @@ record NodeNeeds(List<Engine> engines) {
     if (cluster.failover() == Failover.AUTOMATIC
         && cluster.policy().witness().equals(Optional.of(node))) {
       packages.add("corosync-qnetd");
+    }
+    if (cluster.notifications().flatMap(Notify::webhook).isPresent()
+        && !cluster.bottomUpOn(node).isEmpty()) {
+      packages.addAll(List.of("wget", "ca-certificates"));
     }
     if (cluster.firewall().isPresent()) {
       packages.add("nftables");

@@ -1,5 +1,6 @@
 package io.cairn.engine.node;
 
+import io.cairn.engine.NotifyMarker;
 import io.cairn.engine.fact.Probe;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
@@ -11,7 +12,7 @@ import java.util.SequencedSet;
 /** The probes that run on every node. */
 final class NodeProbes {
   static final String MODULES = "node:modules";
-  static final String CANDIDATES = "node:candidates";
+  static final String CANDIDATES = NotifyMarker.PROBE;
   static final String TIME = "node:time";
   static final String SERVICES = "node:services";
   static final String HOSTS = "/etc/hosts";
@@ -22,7 +23,10 @@ final class NodeProbes {
     List<Probe> probes = new ArrayList<>();
     probes.add(new Probe(MODULES, modules(needs.modules(cluster, node))));
     SequencedSet<String> packages = needs.packages(cluster, node);
-    probes.add(new Probe(CANDIDATES, Needrestart.PROBE + "\n" + candidates(packages)));
+    probes.add(
+        new Probe(
+            CANDIDATES,
+            String.join("\n", Needrestart.PROBE, NotifyMarker.SCRIPT, candidates(packages))));
     probes.add(new Probe(TIME, TIME_SCRIPT, TimeFacts.UNITS));
     boolean hasLxc = packages.contains("lxc");
     if (carriesDrbd(cluster, node) || hasLxc) {

@@ -1,0 +1,122 @@
+package io.cairn.engine.notify;
+
+import io.cairn.engine.NotifyMarker;
+import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.step.Command;
+import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.PlanSymbol;
+import io.cairn.engine.step.Step;
+import io.cairn.engine.systemd.UnitCommands;
+import io.cairn.engine.systemd.Units;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.NodeName;
+import io.cairn.graph.Notify;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The planner that installs, updates or removes the watcher of one node. */
+record NotifyPlanner(Cluster cluster, NodeName node, NodeFacts facts) {
+  Optional<Step> step() {
+    if (Watcher.runsOn(node, cluster)) {
+      return cluster.notifications().flatMap(this::install);
+    }
+    return NotifyMarker.isOn(facts) ? Optional.of(remove()) : Optional.empty();
+  }
+
+  private Optional<Step> install(Notify receivers) {
+    // the settings first: their directory marks the node, also after an interrupted step
+    List<ManagedFile> changed =
+        Stream.of(
+                new WatcherSettings(cluster, receivers, node).file(),
+                Watcher.script(),
+                Watcher.unit())
+            .filter(file -> !file.isIn(facts))
+            .toList();
+    Optional<String> why =
+        changed.isEmpty() ? NotifyFacts.of(facts).watcherFault() : Optional.of(why(changed));
+    return why.map(
+        reason ->
+            Step.node("notify", "install", node)
+                .mark(isNew() ? PlanSymbol.CREATE : PlanSymbol.CHANGE)
+                .says(intent(receivers), reason)
+                .runs(stopFormer(receivers))
+                .runs(changed.stream().map(Command::put).toList())
+                .runs(
+                    UnitCommands.enable(Watcher.UNIT),
+                    UnitCommands.renew(Watcher.UNIT),
+                    Command.exec("systemctl", "restart", "--", Watcher.UNIT))
+                .check(polls())
+                .needs(Condition.node("packages", node))
+                .build());
+  }
+
+  private boolean isNew() {
+    return facts.file(WatcherSettings.PATH).isMissing();
+  }
+
+  private String why(List<ManagedFile> changed) {
+    return isNew()
+        ? "the node reports no events yet"
+        : changed.stream()
+            .map(file -> file.path() + " is not as declared")
+            .collect(Collectors.joining("; "));
+  }
+
+  private static String intent(Notify receivers) {
+    return "Report failures and recoveries " + NotifyRules.means(receivers);
+  }
+
+  /**
+   * Stops the watcher before its files change, so that an interrupted step is planned again, and
+   * removes what belongs to former receivers.
+   */
+  private List<Command> stopFormer(Notify receivers) {
+    List<String> remove = new ArrayList<>(List.of("rm", "-rf", "--", Watcher.RUN + "/polled"));
+    for (String channel : List.of("webhook", "mail")) {
+      remove.add(Watcher.HOME + "/" + channel + ".error");
+      if (!NotifyRules.channels(receivers).contains(channel)) {
+        remove.add(Watcher.HOME + "/spool/" + channel);
+      }
+    }
+    if (!receivers.hasSecretWebhook()) {
+      remove.add(WebhookSecret.PATH);
+    }
+    return isNew() ? List.of() : List.of(ifInstalled("stop"), new Command.Exec(remove));
+  }
+
+  private static Command ifInstalled(String verb) {
+    return Command.script(
+        "[ ! -e %s ] || systemctl %s -- %s"
+            .formatted(Units.path(Watcher.UNIT), verb, Watcher.UNIT));
+  }
+
+  private static Guard polls() {
+    return Guard.that(
+        "the watcher polls",
+        """
+        for _ in $(seq 60); do [ ! -s %1$s/polled ] || break; sleep 1; done
+        [ -s %1$s/polled ] || { journalctl --unit=%2$s --no-pager --lines=5 --output=cat; exit 1; }"""
+            .formatted(Watcher.RUN, Watcher.UNIT));
+  }
+
+  private Step remove() {
+    return Step.node("notify", "remove", node)
+        .mark(PlanSymbol.CHANGE)
+        .says(
+            "Remove the alerts, with their history and undelivered messages",
+            cluster.notifications().isEmpty()
+                ? "the cluster file no longer has 'notify'"
+                : "the node has no layers")
+        .runs(
+            ifInstalled("disable --quiet --now"),
+            Command.exec("rm", "-f", "--", Units.path(Watcher.UNIT), Watcher.SCRIPT),
+            UnitCommands.RELOAD,
+            Command.exec("rm", "-rf", "--", Watcher.RUN, Watcher.HOME))
+        .build();
+  }
+}

@@ -1,0 +1,72 @@
+package io.cairn.engine.notify;
+
+import io.cairn.engine.NotifyMarker;
+import io.cairn.engine.step.Locks;
+import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.systemd.Units;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.NodeName;
+import io.cairn.shell.Script;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The script that watches a node, and its unit. */
+final class Watcher {
+  static final String HOME = NotifyMarker.HOME;
+  static final String RUN = "/run/cairn/notify";
+  static final String SCRIPT = "/usr/local/lib/cairn/notify.sh";
+  static final String UNIT = "cairn-notify.service";
+
+  private Watcher() {}
+
+  /** The nodes that run the watcher: those with layers, if the file has {@code notify}. */
+  static List<NodeName> nodes(Cluster cluster) {
+    return cluster.nodes().keySet().stream().filter(node -> runsOn(node, cluster)).toList();
+  }
+
+  static boolean runsOn(NodeName node, Cluster cluster) {
+    return cluster.notifications().isPresent() && !cluster.bottomUpOn(node).isEmpty();
+  }
+
+  static ManagedFile script() {
+    String text =
+        Stream.of(
+                part("messages.sh").withShell("home", HOME).withShell("run", RUN),
+                part("alerts.sh").withShell("lock", Locks.NODE),
+                part("replicas.sh").withShell("lock", Locks.NODE),
+                part("storage.sh"),
+                part("membership.sh"),
+                part("watch.sh"))
+            .map(Script::text)
+            .collect(Collectors.joining());
+    return ManagedFile.whole(SCRIPT, text).checkedBy("sh", "-n", ManagedFile.CANDIDATE);
+  }
+
+  private static Script part(String name) {
+    return Script.resource(Watcher.class, name);
+  }
+
+  /** A check that hangs must not delay a shutdown, hence the short stop timeout. */
+  static ManagedFile unit() {
+    return ManagedFile.whole(
+        Units.path(UNIT),
+        """
+        [Unit]
+        Description=Alerts (Cairn)
+        After=network.target
+        StartLimitIntervalSec=0
+
+        [Service]
+        ExecStart=/bin/sh %s watch
+        SyslogIdentifier=cairn-notify
+        Restart=always
+        RestartSec=10
+        TimeoutStopSec=5
+
+        [Install]
+        WantedBy=multi-user.target
+        """
+            .formatted(SCRIPT));
+  }
+}

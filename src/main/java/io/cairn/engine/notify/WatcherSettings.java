@@ -1,0 +1,133 @@
+package io.cairn.engine.notify;
+
+import io.cairn.engine.fact.DeviceNames;
+import io.cairn.engine.step.ManagedFile;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.Failover;
+import io.cairn.graph.Layer;
+import io.cairn.graph.LayerName;
+import io.cairn.graph.Node;
+import io.cairn.graph.NodeName;
+import io.cairn.graph.Notify;
+import io.cairn.shell.Shell;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The file that tells a node's watcher the receivers, and what to watch. */
+record WatcherSettings(Cluster cluster, Notify receivers, NodeName node) {
+  static final String PATH = Watcher.HOME + "/settings";
+
+  /** The usage from which a pool is reported, unless it extends itself only later. */
+  private static final int POOL_PERCENT = 90;
+
+  ManagedFile file() {
+    List<NodeName> members = members();
+    return ManagedFile.whole(
+            PATH,
+            variable("cluster", cluster.name().text())
+                + variable("lab", receivers.isLab() ? " (lab)" : "")
+                + variable("self", node.text())
+                + variable("webhook", receivers.webhook().orElse(""))
+                + variable("mail", receivers.mail().orElse(""))
+                + variable("members", words(members.stream()))
+                + variable("witness", cluster.policy().witness().map(NodeName::text).orElse(""))
+                + variable("checks", String.join(" ", checks(members)))
+                + function("each_resource", on(Layer.Drbd.class).map(this::resource))
+                + function("each_pool", on(Layer.ThinPool.class).map(this::pool)))
+        .withMode("0600");
+  }
+
+  /** The script's functions {@code check_NAME} that have something to check on this node. */
+  private List<String> checks(List<NodeName> members) {
+    List<String> checks = new ArrayList<>(List.of("arrays"));
+    on(Layer.Drbd.class).findAny().ifPresent(_ -> checks.add("split_brains"));
+    on(Layer.ThinPool.class).findAny().ifPresent(_ -> checks.add("pools"));
+    cluster.backup().ifPresent(_ -> checks.add("backups"));
+    if (members.contains(node)) {
+      checks.add("membership");
+    }
+    return checks;
+  }
+
+  /** The nodes that run Pacemaker. */
+  private List<NodeName> members() {
+    return cluster.bottomUp().stream()
+        .filter(
+            layer ->
+                layer instanceof Layer.Drbd resource
+                    && cluster.failover(resource) == Failover.AUTOMATIC)
+        .flatMap(layer -> cluster.nodesOf(layer).stream())
+        .distinct()
+        .toList();
+  }
+
+  /** The arguments of the script's {@code select_resource}. */
+  private List<String> resource(Layer.Drbd resource) {
+    List<NodeName> peers =
+        cluster.nodesOf(resource).stream()
+            .filter(other -> cluster.replicates(resource, node, other))
+            .toList();
+    return List.of(
+        resource.name().text(),
+        mode(resource),
+        isFirst(resource) ? "first" : "second",
+        peers.stream().map(NodeName::text).collect(Collectors.joining("/")),
+        words(peers.stream().map(cluster::node).flatMap(WatcherSettings::addresses).distinct()));
+  }
+
+  private static Stream<String> addresses(Node peer) {
+    return Stream.concat(
+        Stream.of(peer.ssh().host()), peer.addresses().stream().map(Object::toString));
+  }
+
+  private String mode(Layer.Drbd resource) {
+    if (resource.pair().isPresent()) {
+      return "stacked";
+    }
+    if (resource.isShared()) {
+      return "dual";
+    }
+    return cluster.failover(resource) == Failover.AUTOMATIC ? "automatic" : "manual";
+  }
+
+  /** The first end of a stacked resource is its pair. */
+  private boolean isFirst(Layer.Drbd resource) {
+    return resource
+        .pair()
+        .map(pair -> cluster.nodesOf(cluster.layer(pair.lower())).contains(node))
+        .orElseGet(() -> cluster.nodesOf(resource).getFirst().equals(node));
+  }
+
+  /** The arguments of the script's {@code check_pool}. */
+  private List<String> pool(Layer.ThinPool pool) {
+    String path =
+        DeviceNames.mapped(new LayerName(cluster.below(pool, node).text()), pool.name()).text();
+    int percent =
+        pool.autoExtend().isOn()
+            ? Math.max(POOL_PERCENT, pool.autoExtend().at().value() + 1)
+            : POOL_PERCENT;
+    return List.of(
+        pool.name().text(), path.substring(path.lastIndexOf('/') + 1), Integer.toString(percent));
+  }
+
+  private <T extends Layer> Stream<T> on(Class<T> type) {
+    return cluster.bottomUpOn(node).stream().filter(type::isInstance).map(type::cast);
+  }
+
+  private static String words(Stream<?> values) {
+    return values.map(Object::toString).collect(Collectors.joining(" "));
+  }
+
+  private static String variable(String name, String value) {
+    return name + "=" + Shell.quote(value) + "\n";
+  }
+
+  /** A function that calls its argument once with each of these argument lists. */
+  private static String function(String name, Stream<List<String>> calls) {
+    return calls
+        .map(arguments -> "  \"$1\" " + Shell.join(arguments) + "\n")
+        .collect(Collectors.joining("", name + "() {\n", "  :\n}\n"));
+  }
+}

@@ -1,0 +1,180 @@
+## A part of notify.sh: the DRBD resources. Reading /proc/drbd never blocks, and no device is opened.
+# shellcheck disable=SC2034,SC2154 # the parts and the settings share their variables
+
+# Sets $states to the lines "RESOURCE cs:... ro:HERE/PEER ds:HERE/PEER ..." of the resources that are up.
+read_states() {
+  states=''
+  [ -e /proc/drbd ] || return 0
+  while read -r key rest; do
+    case $key$rest in
+      # this module shows no resources here
+      version:9*) return 1 ;;
+      *:cs:*) for each in $minors; do [ "${each#*=}:" != "$key" ] || states="$states$line_end${each%=*} $rest"; done ;;
+    esac
+  done < /proc/drbd
+  return 0
+}
+
+# Adds RESOURCE=MINOR to $minors, once the resource is configured.
+read_minor() {
+  [ -e "/etc/drbd.d/$1.res" ] || return 0
+  while read -r key _ rest; do
+    [ "$key" != device ] || { rest=${rest##*minor }; minors="$minors $1=${rest%;}"; break; }
+  done < "/etc/drbd.d/$1.res"
+}
+
+# select_resource RESOURCE MODE RANK PEER ADDRESSES: fails if the resource is not configured yet.
+#   MODE        manual, automatic, dual (two primaries) or stacked (to a third replica)
+#   RANK        first or second: of the two ends, the one that reports what both see
+#   ADDRESSES   all addresses of the nodes at the other end
+select_resource() {
+  resource=$1 mode=$2 rank=$3 peer=$4 peer_addresses=$5 state=''
+  case $minors in *" $resource="*) ;; *) return 1 ;; esac
+  case $states in *"$line_end$resource "*) state=${states#*"$line_end$resource "}; state=${state%%"$line_end"*} ;; esac
+}
+
+is_primary() { case $state in *' ro:Primary/'*) ;; *) return 1 ;; esac; }
+is_connected() { case $state in *' ro:'*'/Primary '* | *' ro:'*'/Secondary '*) ;; *) return 1 ;; esac; }
+
+# Sets $operation to the Cairn command that has held the node's lock at any time since the previous poll. A command
+# writes its name and time on taking the lock, so one that has ended in between is seen too.
+read_operation() {
+  holder=''
+  [ ! -s @lock@.holder ] || read -r holder < @lock@.holder
+  operation=''
+  if [ "$holder" != "$last_holder" ] || [ -n "$was_locked" ]; then
+    operation=${holder%%, since *} last_holder=$holder was_locked=''
+    ! is_locked || was_locked=yes
+  fi
+}
+
+# The new primary reports a takeover. A promotion on the node that was active last, as after a reboot, is none.
+check_role() {
+  case $state in *' ro:Primary/'*) active=here ;; *' ro:Secondary/Primary '*) active=peer ;; *) return 0 ;; esac
+  before=''
+  [ ! -s "$home/active/$resource" ] || read -r before < "$home/active/$resource"
+  [ "$before" != $active ] || return 0
+  [ "$before$active" != peerhere ] || report_takeover || return
+  echo $active > "$home/active/$resource"
+  sync "$home/active/$resource" "$home/active"
+}
+
+report_takeover() {
+  if ! is_connected; then
+    # this message also stands for the lost replica
+    raise "replica-$resource" failover critical "$resource" "$resource failed over from $peer to $self" \
+      "$self is primary now. Until $peer is back and resynchronized, $resource runs without that replica." 'cairn status'
+  elif is_planned; then
+    record move info "$resource" "$resource was moved from $peer to $self" "A planned move${operation:+: $operation}."
+  else
+    record failover warning "$resource" "$resource failed over from $peer to $self" \
+      "Pacemaker moved it while both nodes were up: after a failure of a service, disk or network, for a shutdown, or as a failback." \
+      'cairn status'
+  fi
+}
+
+# Without Pacemaker only an operator moves a resource.
+is_planned() {
+  [ "$mode" = automatic ] || return 0
+  case $operation in '' | 'cairn drill '* | 'cairn verify '* | 'cairn backup '* | 'cairn notify '*) return 1 ;; esac
+}
+
+peer_answers() {
+  for address in $peer_addresses; do
+    ! timeout 4 ping -q -n -c 1 -w 2 "$address" > /dev/null 2>&1 || return 0
+  done
+  return 1
+}
+
+# The node that is active, or was active last, reports a lost connection. The standby reports only a peer that is gone.
+check_connection() {
+  key=replica-$resource
+  case $state in
+    cs:Connected\ *' ds:UpToDate/UpToDate '* | cs:Verify?\ *' ds:UpToDate/UpToDate '*)
+      ! is_over "$key" || resolve "$key" replica-recovered "$resource" "$resource is replicated again" \
+        "The replicas on $self and $peer are connected and up to date."
+      return ;;
+  esac
+  ! is_connected || return 0
+  # a split brain explains the lost connection
+  ! is_open "split-$resource" || { note "$key"; return; }
+  if is_primary || [ -e "/var/lib/cairn/holder/$resource" ]; then
+    is_due "$key" 60 || return 0
+    case $state in
+      # the flags follow the protocol letter (DRBD User's Guide 8.4, "Status information in /proc/drbd")
+      *' ro:Primary/'*' s'?????*) effect="I/O on $self is suspended until $peer is fenced." ;;
+      *' ro:Primary/'*) effect="$self continues, and its writes do not reach $peer." ;;
+      *) effect="$self was the active node, and has not started $resource." ;;
+    esac
+    raise "$key" replica-lost critical "$resource" "$resource has lost its replica on $peer" \
+      "The replicas are disconnected. $effect" 'cairn status'
+  else
+    # Pacemaker gets the time to fence the peer and to take over
+    if [ "$mode" = automatic ]; then patience=180; else patience=60; fi
+    is_due "$key" $patience || return 0
+    if peer_answers; then echo "0 $now" > "$run/seen-$key"; return; fi
+    raise "$key" node-lost critical "$resource" "$peer does not answer, and $resource is not active on $self" \
+      "$self has not taken over. Do so only if $peer is down." "cairn failover $resource $self"
+  fi
+}
+
+check_disk() {
+  key=disk-$resource
+  case $state in
+    *' ds:Diskless/'* | *' ds:Failed/'*)
+      ! is_due "$key" 30 || raise "$key" disk-lost critical "$resource" "$resource has lost its disk on $self" \
+        "DRBD has detached the backing device on $self, and depends on the replica on $peer." 'cairn status' ;;
+    *' ds:UpToDate/'*)
+      ! is_over "$key" || resolve "$key" disk-recovered "$resource" "$resource has its disk on $self again" \
+        "The replica on $self is attached and up to date." ;;
+  esac
+}
+
+check_resource() {
+  select_resource "$@" || return 0
+  # a stacked resource is up on one node of its pair, which reports for both
+  if [ "$mode$rank" = stackedfirst ]; then
+    case $state in *' ro:'*) ;; *)
+      for file in "$home/active/$resource" "$home/open/replica-$resource"; do [ ! -e "$file" ] || rm -f "$file"; done
+      return ;;
+    esac
+  fi
+  [ "$mode" = dual ] || check_role
+  check_connection
+  check_disk
+}
+
+# After a split brain one node is StandAlone, and the other is StandAlone or waits for a connection (DRBD User's Guide
+# 8.4, "Manual split brain recovery"). So a first node that refuses connections has detected it too, and reports it.
+peer_is_standalone() {
+  end=$(awk -v self="$self" '$1 == "on" { other = $2 != self } other && $1 == "address" { gsub(/[][;]/, ""); print $NF; exit }' \
+    "/etc/drbd.d/$resource.res")
+  # shellcheck disable=SC2016
+  timeout 5 bash -c ': < "/dev/tcp/$1/$2"' bash "${end%:*}" "${end##*:}" 2>&1 | grep -q 'Connection refused'
+}
+
+# DRBD's split-brain handler writes to the journal, which is read only while the resource is StandAlone.
+check_split_brain() {
+  select_resource "$@" || return 0
+  key=split-$resource
+  if is_connected; then
+    echo "$now" > "$run/connected-$resource"
+    ! is_over "$key" || resolve "$key" split-brain-resolved "$resource" "the split brain of $resource is resolved" \
+      "The replicas on $self and $peer are connected again."
+    return
+  fi
+  case $state in cs:StandAlone\ *) ;; *) return 0 ;; esac
+  ! is_open "$key" || { note "$key"; return; }
+  connected=0
+  [ ! -s "$run/connected-$resource" ] || read -r connected < "$run/connected-$resource"
+  timeout 20 journalctl --boot --identifier=cairn-drbd --since="-$((now - connected))s" --output=cat --quiet |
+    grep -q -x -F "split brain of $resource" || return 0
+  [ "$rank" = first ] || ! peer_is_standalone || return 0
+  note "$key"
+  raise "$key" split-brain critical "$resource" "split brain of $resource" \
+    "$self and $peer have each accepted writes that the other lacks. Replication is stopped until you choose the replica to keep." \
+    "cairn resolve $resource"
+}
+
+check_split_brains() { each_resource check_split_brain; }
+

@@ -1,0 +1,82 @@
+## A part of notify.sh: RAID arrays, thin pools and backups.
+# shellcheck disable=SC2034,SC2154 # the parts and the settings share their variables
+
+# All arrays with redundancy, also those of the operating system (Linux, admin-guide/md.rst).
+check_arrays() {
+  for md in /sys/block/md*/md; do
+    { read -r missing < "$md/degraded" && read -r action < "$md/sync_action"; } 2> /dev/null || continue
+    array=${md%/md}; array=${array##*/}
+    # the number may change with a boot
+    for link in /dev/md/*; do
+      # shellcheck disable=SC3013 # dash has -ef
+      [ ! "$link" -ef "/dev/$array" ] || { array=${link##*[/:]}; break; }
+    done
+    case $array in *[!A-Za-z0-9_.-]*) array=${md%/md}; array=${array##*/} ;; esac
+    key=array-$array
+    if [ "$missing" = 0 ]; then
+      ! is_over "$key" || resolve "$key" disk-recovered "$array" "the RAID array $array on $self is complete again" \
+        'All members are in sync.'
+    # a new RAID 5 is built as a degraded array with a spare (mdadm(8), "Create mode"); a reshape adds members
+    elif [ "$action" != recover ] && [ "$action" != reshape ] && is_due "$key" 30; then
+      raise "$key" disk-lost critical "$array" "the RAID array $array on $self has lost a disk" \
+        "Members that are missing or have failed: $missing." 'cairn status'
+    fi
+  done
+}
+
+# check_pool POOL DEVICE PERCENT. The status is "NAME: START LENGTH thin-pool TRANSACTION USED/TOTAL USED/TOTAL ROOT MODE ...",
+# first for metadata, then for data (Linux, admin-guide/device-mapper/thin-provisioning.rst).
+check_pool() {
+  pool=$1 limit=$3
+  # shellcheck disable=SC2046
+  set -- $(printf '%s\n' "$pools" | grep -F -e " $2: " -e " $2-tpool: ")
+  case ${5-}:${6-} in
+    Fail:* | Error:*) usage='The pool has failed.' percent=100 access=failed ;;
+    *:*/*)
+      metadata=$((100 * ${6%/*} / ${6#*/})) data=$((100 * ${7%/*} / ${7#*/})) access=$9
+      usage="Data: $data %, metadata: $metadata %." percent=$((data > metadata ? data : metadata)) ;;
+    *) return 0 ;;
+  esac
+  if [ "$access" != rw ]; then
+    note "pool-$pool"
+    ! is_due "full-$pool" 30 || raise "full-$pool" pool-full critical "$pool" "the thin pool $pool on $self is full or has failed" \
+      "$usage Writes to its volumes fail." 'cairn status'
+  elif [ "$percent" -ge "$limit" ]; then
+    ! is_due "pool-$pool" 30 || is_open "full-$pool" ||
+      raise "pool-$pool" pool-filling warning "$pool" "the thin pool $pool on $self is $percent % full" \
+        "$usage When it is full, writes to all its volumes fail." "cairn grow $pool +1G"
+  elif [ "$percent" -lt $((limit - 5)) ]; then
+    # one recovery for both alerts
+    for key in "full-$pool" "pool-$pool"; do
+      is_over "$key" && resolve "$key" pool-recovered "$pool" "the thin pool $pool on $self has free space again" "$usage" &&
+        rm -f "$home/open/pool-$pool"
+      ! is_open "$key" || break
+    done
+  fi
+}
+
+# dmsetup takes no LVM lock, and with --noflush the pool does not commit its metadata (dmsetup(8), "status").
+check_pools() {
+  # a pool over a suspended resource could not read its metadata
+  case $states in *' ds:'*' s'?????*) return 0 ;; esac
+  pools=$(timeout 20 dmsetup status --target thin-pool --noflush 2> /dev/null | sed 's/^/ /')
+  each_pool check_pool
+}
+
+# backup.sh keeps LAYER.error until the next success. A failed backup is retried within half an hour, so an older file
+# is left from the time when the layer was active here.
+check_backups() {
+  for file in /var/lib/cairn/backup/*.error; do
+    [ -s "$file" ] || continue
+    layer=${file##*/}; layer=${layer%.error}
+    is_due "backup-$layer" 0 && [ -n "$(find "$file" -mmin -60)" ] &&
+      raise "backup-$layer" backup-failed warning "$layer" "the backup of $layer failed on $self" \
+        "$(head -c 400 "$file")" "cairn backup run $layer"
+  done
+  for file in "$home"/open/backup-*; do
+    layer=${file#"$home"/open/backup-}
+    [ -e "$file" ] && [ ! -e "/var/lib/cairn/backup/$layer.error" ] && is_over "backup-$layer" &&
+      resolve "backup-$layer" backup-recovered "$layer" "the backups of $layer work again" 'The last backup is complete.'
+  done
+}
+
