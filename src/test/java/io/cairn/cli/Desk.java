@@ -126,7 +126,7 @@ final class Desk {
   }
 
   /** A shell on this machine. */
-  private record Local(Process process) implements ShellChannel {
+  record Local(Process process) implements ShellChannel {
     @Override
     public OutputStream toShell() {
       return process.getOutputStream();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -77,6 +78,65 @@ class HaLabTest {
 
     Acknowledged.areKeptOn(program, "db1");
     program.cairn("lab", "down").exits(0);
+  }
+
+  @Test
+  void aPowerCutIsReportedOnce() throws Exception {
+    String file =
+        FILE.replaceAll("(?m)^.*type: (service|address).*\n", "")
+            + "notify: { webhook: \"http://10.1.0.9:8080/alerts\" }\n";
+    Program program = Program.of("ha.yaml", file);
+    program.cairn("lab", "down").exits(0);
+    program.cairn("lab", "up").exits(0);
+    program
+        .on("client", Files.readString(Path.of("src/test/resources/notify/receiver.sh")))
+        .exits(0);
+    program.awaitHealthy("ha");
+    program.cairn("plan", "--lab").exits(0);
+    program.cairn("notify", "--test", "--lab").exits(0);
+    assertThat(alerts(program)).containsExactly("db1 test", "db2 test");
+
+    program.cairn("lab", "power", "off", "db1").exits(0);
+    awaitAlert(program, "failover");
+    // the fence device powers db1 on again
+    program.awaitHealthy("ha");
+    awaitAlert(program, "replica-recovered");
+    awaitAlert(program, "rejoined");
+    program.cairn("move", "r0", "db1", "--yes", "--lab").exits(0);
+    program.cairnUntil(said -> said.text().contains("from db2 to db1"), "events", "--lab");
+
+    assertThat(program.cairn("events", "--lab").exits(0).text())
+        .containsOnlyOnce("failed over")
+        .contains("r0 failed over from db1 to db2", "r0 was moved from db2 to db1");
+    assertThat(alerts(program))
+        .containsExactlyInAnyOrder(
+            "db1 test",
+            "db2 test",
+            "db2 fenced",
+            "db2 failover",
+            "db2 replica-recovered",
+            "db2 rejoined");
+    program.cairn("lab", "down").exits(0);
+  }
+
+  /** The node and the event of each message that the receiver has got. */
+  private static List<String> alerts(Program program) {
+    return Pattern.compile("\"node\":\"([^\"]*)\",\"event\":\"([^\"]*)\"")
+        .matcher(program.on("client", "cat /var/log/alerts").exits(0).text())
+        .results()
+        .map(found -> found.group(1) + " " + found.group(2))
+        .toList();
+  }
+
+  private static void awaitAlert(Program program, String event) {
+    program
+        .on(
+            "client",
+            """
+        for _ in $(seq 60); do ! grep -q '"event":"%s"' /var/log/alerts || exit 0; sleep 5; done
+        cat /var/log/alerts; exit 1"""
+                .formatted(event))
+        .exits(0);
   }
 
   private static void whatWasKilledRunsAgain(Program program) {

@@ -1,0 +1,82 @@
+package io.cairn.engine.notify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cairn.cluster.ClusterFile;
+import io.cairn.cluster.ParseResult;
+import io.cairn.diagnostic.Finding;
+import io.cairn.engine.Stack;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.NodeName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class NotifyEngineTest {
+  @Test
+  void aNodeWithoutSendmailIsNamedBeforeAnythingIsInstalled() {
+    Stack stack = Stack.file(WatchedNode.MANUAL);
+    stack.node("db1").reply(NotifyFacts.NAME, "sendmail yes\n");
+    stack.node("db2").reply(NotifyFacts.NAME, "active inactive\n");
+
+    assertThat(new NotifyEngine().check(stack.context()))
+        .extracting(finding -> finding.code() + " " + finding.place())
+        .containsExactly("NOTIFY-04 db2");
+  }
+
+  @Test
+  void aWatcherThatHasStoppedPollingIsAFinding() {
+    Stack stack = Stack.file(WatchedNode.MANUAL);
+    stack
+        .node("db1")
+        .reply(NotifyFacts.NAME, "active active\nenabled enabled\npolled 301\nsendmail yes\n");
+
+    assertThat(new NotifyEngine().nodeStates(stack.context()).getFirst().findings())
+        .extracting(Finding::seen)
+        .containsExactly("cairn-notify.service has stopped polling");
+  }
+
+  @Test
+  void theSettingsOfALabSaySo() {
+    Cluster lab = Stack.file(WatchedNode.AUTOMATIC).context().cluster().withLabAlerts();
+
+    assertThat(
+            new WatcherSettings(lab, lab.notifications().orElseThrow(), new NodeName("db2"))
+                .file()
+                .text())
+        .endsWith(
+            """
+            cluster=ha
+            lab=' (lab)'
+            self=db2
+            webhook=''
+            mail=root
+            members='db1 db2'
+            witness=arbiter
+            checks='arrays split_brains pools backups membership'
+            each_resource() {
+              "$1" r0 automatic second db1 '10.1.0.5 10.0.254.1'
+              :
+            }
+            each_pool() {
+              "$1" pool vg--0-pool 90
+              :
+            }
+            """);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "webhook: 'https://user:password@example.com/hook'",
+        "webhook: 'ftp://example.com/hook'",
+        "webhook: 'https://example.com/a b'",
+        "mail: '-oQ/tmp'",
+        "mail: 'a@example.com, b@example.com'"
+      })
+  void refusesAnUnusableReceiver(String receiver) {
+    String file = WatchedNode.MANUAL.replace("mail: root", receiver);
+
+    assertThat(ClusterFile.parse("test.yaml", file)).isInstanceOf(ParseResult.Rejected.class);
+  }
+}
