@@ -58,7 +58,7 @@ check_pool() {
 # dmsetup takes no LVM lock, and with --noflush the pool does not commit its metadata (dmsetup(8), "status").
 check_pools() {
   # a pool over a suspended resource could not read its metadata
-  case $states in *' ds:'*' s'?????*) return 0 ;; esac
+  ! printf '%s\n' "$states" | grep -q ' ro:Primary/.* s.....$' || return 0
   pools=$(timeout 20 dmsetup status --target thin-pool --noflush 2> /dev/null | sed 's/^/ /')
   each_pool check_pool
 }
