@@ -112,10 +112,10 @@ public record Invocation(
     return isDryRun ? reading() : changing(command);
   }
 
-  /** The file's cluster; in the lab, with the lab's fence devices. */
+  /** The file's cluster; in the lab, with the lab's fence devices and alerts. */
   public Cluster cluster(ClusterFile file) {
     return isLab()
-        ? file.cluster().withNodes(node -> node.withFenceDevices(_ -> Lab.fence(node.name())))
+        ? file.cluster().withLabAlerts().withNodes(node -> node.withFenceDevices(_ -> Lab.fence(node.name())))
         : file.cluster();
   }
 
