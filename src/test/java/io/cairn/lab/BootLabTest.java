@@ -25,8 +25,8 @@ class BootLabTest {
   private static final Pattern NODE = Pattern.compile("(?m)^  (\\w+): +\\{ ssh: ");
 
   /**
-   * Xen needs a reboot first, and cloud declares no servers. The others have lab tests of their
-   * own.
+   * Xen needs a reboot first, cloud declares no servers, and compose needs a container registry.
+   * The others have lab tests of their own.
    */
   private static final List<String> SKIPPED =
       List.of(
@@ -36,6 +36,7 @@ class BootLabTest {
           "gfs2.yaml",
           "gluster.yaml",
           "backup.yaml",
+          "compose.yaml",
           "alerts.yaml",
           "web.yaml");
 

@@ -115,7 +115,9 @@ public record Invocation(
   /** The file's cluster; in the lab, with the lab's fence devices and alerts. */
   public Cluster cluster(ClusterFile file) {
     return isLab()
-        ? file.cluster().withLabAlerts().withNodes(node -> node.withFenceDevices(_ -> Lab.fence(node.name())))
+        ? file.cluster()
+            .withLabAlerts()
+            .withNodes(node -> node.withFenceDevices(_ -> Lab.fence(node.name())))
         : file.cluster();
   }
 
