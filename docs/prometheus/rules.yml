@@ -2,12 +2,14 @@
 groups:
   - name: cairn
     rules:
+      # A failed scrape ends a cluster's series, and absent() is silent while another cluster has one: so look back a day.
+      # A cluster that you remove or rename fires for that day.
       - alert: CairnMetricsStale
-        expr: time() - cairn_survey_timestamp_seconds > 600 or absent(cairn_survey_timestamp_seconds)
+        expr: time() - max by (cluster) (max_over_time(cairn_survey_timestamp_seconds[1d])) > 600 or absent(cairn_survey_timestamp_seconds)
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "No survey for more than 10 minutes, so Cairn's other alerts are blind."
+          summary: "No recent survey of {{ or $labels.cluster \"any cluster\" }}, so Cairn's other alerts are blind."
 
       - alert: CairnNodeDown
         expr: cairn_node_up == 0

@@ -1,6 +1,20 @@
 # For promtool test rules: how many alerts fire, and when.
 rule_files: [../../../../docs/prometheus/rules.yml]
 tests:
+  # the server of one cluster dies; that of another moves to a new port
+  - interval: 1m
+    input_series:
+      - { series: 'cairn_survey_timestamp_seconds{cluster="dead",instance="a"}', values: 0+60x10 stale }
+      - { series: 'cairn_survey_timestamp_seconds{cluster="moved",instance="b"}', values: 0+60x10 stale }
+      - { series: 'cairn_survey_timestamp_seconds{cluster="moved",instance="c"}', values: _x11 660+60x1400 }
+    alert_rule_test:
+      - { alertname: CairnMetricsStale, eval_time: 20m }
+      - alertname: CairnMetricsStale
+        eval_time: 30m
+        exp_alerts: &dead
+          - exp_labels: { cluster: dead, severity: warning }
+            exp_annotations: { summary: "No recent survey of dead, so Cairn's other alerts are blind." }
+      - { alertname: CairnMetricsStale, eval_time: 23h, exp_alerts: *dead }
   - interval: 1m
     input_series:
       - { series: 'cairn_survey_timestamp_seconds{cluster="c"}', values: 0+60x30 1800x30 }
