@@ -9,13 +9,23 @@ import io.cairn.cluster.ParseResult;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
+import io.cairn.engine.Activity;
 import io.cairn.engine.Context;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
+import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.fact.Observed;
+import io.cairn.engine.fact.Observed.NodeSurvey;
+import io.cairn.engine.step.Command;
+import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.Step;
+import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
 import io.cairn.plan.Planner;
 import io.cairn.plan.Selection;
+import io.cairn.shell.Reply;
 import io.cairn.view.explain.Consequence.Outcome;
 import io.cairn.view.explain.Fault;
 import io.cairn.view.explain.Risks;
@@ -25,8 +35,12 @@ import io.cairn.view.status.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
@@ -55,15 +69,32 @@ class RisksTest {
         data: { type: xfs, over: work, mount: /srv/data }
       """;
 
+  private static final String PROXY =
+      """
+      cluster: proxy
+      nodes:
+        web1: { ssh: root@10.1.0.5 }
+        web2: { ssh: root@10.1.0.6 }
+      networks:
+        lan: { subnet: 10.1.0.0/24, interface: eth0 }
+      layers:
+        nginx: { type: service, nodes: [web1, web2], unit: nginx.service, packages: [nginx], ready: 80 }
+        ip: { type: vip, over: nginx, network: lan, address: 10.1.0.30/24 }
+      """;
+
   static List<Path> examples() throws IOException {
     return DiagramSvgTest.examples();
   }
 
-  private static Risks declared(String text) {
+  private static Cluster cluster(String text) {
     return switch (ClusterFile.parse("cluster.yaml", text)) {
-      case ParseResult.Parsed(var parsed) -> Risks.of(parsed.cluster(), AllEngines.build());
+      case ParseResult.Parsed(var parsed) -> parsed.cluster();
       case ParseResult.Rejected(var problems) -> throw new AssertionError(problems.toString());
     };
+  }
+
+  private static Risks declared(String text) {
+    return Risks.of(cluster(text), AllEngines.build());
   }
 
   private static Risks live(Context context) {
@@ -103,7 +134,6 @@ class RisksTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "automatic/witness",
         "automatic/standby-lost-with-bmc",
         "erp/secondary-on-both",
         "erp/link-cut",
@@ -116,6 +146,62 @@ class RisksTest {
     Golden.check(
         "risks/" + name.replace('/', '-') + ".txt",
         all(live(PlanCasesTest.context(CASES.resolve(name)))));
+  }
+
+  @Test
+  void anAppliedClusterFailsOverAutomatically() throws IOException {
+    Context applied = withCurrentFiles(PlanCasesTest.context(CASES.resolve("automatic/witness")));
+    assertThat(Planner.plan(applied).plan().steps()).isEmpty();
+    assertThat(scenario(live(applied), "node:db1").outcome()).isEqualTo(Outcome.FAILOVER);
+    Golden.check("risks/automatic-witness.txt", all(live(applied)));
+  }
+
+  @Test
+  void promisesNoTakeoverWithAnotherFencePeerHandler() throws IOException {
+    Context applied = withCurrentFiles(PlanCasesTest.context(CASES.resolve("automatic/witness")));
+    Context edited =
+        withFile(applied, new NodeName("db2"), "/usr/local/lib/cairn/fence-peer.sh", "exit 1\n");
+    assertThat(scenario(live(edited), "node:db1").outcome()).isEqualTo(Outcome.UNCERTAIN);
+  }
+
+  /** The recording with each file as the plan would write it, so that scripts may change. */
+  private static Context withCurrentFiles(Context recorded) {
+    Context context = recorded;
+    for (Step step : Planner.plan(recorded).plan().steps()) {
+      for (Command command : step.commands()) {
+        if (command instanceof Command.Put(var file)
+            && file.content() instanceof ManagedFile.Content.Whole(var text)) {
+          context = withFile(context, step.node(), file.path(), text);
+        }
+      }
+    }
+    return context;
+  }
+
+  private static Context withFile(Context context, NodeName node, String path, String text) {
+    NodeFacts facts = context.facts(node).orElseThrow();
+    Map<String, Reply> replies = new HashMap<>(facts.replies());
+    replies.put("file:" + path, new Reply(0, text, ""));
+    SequencedMap<NodeName, NodeSurvey> nodes = new LinkedHashMap<>(context.observed().nodes());
+    nodes.put(
+        node,
+        new NodeSurvey.Answered(
+            new NodeFacts(facts.system(), facts.blocks(), facts.mounts(), replies)));
+    return Context.of(context.cluster(), new Observed(nodes), context.engines());
+  }
+
+  @Test
+  void pacemakerDoesNotWatchTheLinkOfAServiceWithoutAFloatingIp() throws IOException {
+    String text = Files.readString(CASES.resolve("automatic/witness/cluster.yaml"));
+    String without = text.replaceFirst("  ip: .*\n", "").replace("[data, ip]", "data");
+    assertThat(scenario(declared(text), "link:db1:eth0").outcome()).isEqualTo(Outcome.FAILOVER);
+    assertThat(scenario(declared(without), "link:db1:eth0").consequences())
+        .singleElement()
+        .satisfies(
+            it -> {
+              assertThat(it.outcome()).isEqualTo(Outcome.MANUAL);
+              assertThat(it.text()).contains("Nothing fails over", "`cairn failover r0 db2`");
+            });
   }
 
   /** The recorded healthy cluster, with a change to its status. */
@@ -253,20 +339,38 @@ class RisksTest {
 
   @Test
   void aServiceWithoutStorageContinuesOnItsOtherNode() {
-    Risks risks =
-        declared(
-            """
-            cluster: proxy
-            nodes:
-              web1: { ssh: root@10.1.0.5 }
-              web2: { ssh: root@10.1.0.6 }
-            networks:
-              lan: { subnet: 10.1.0.0/24, interface: eth0 }
-            layers:
-              nginx: { type: service, nodes: [web1, web2], unit: nginx.service, packages: [nginx], ready: 80 }
-              ip: { type: vip, over: nginx, network: lan, address: 10.1.0.30/24 }
-            """);
+    Risks risks = declared(PROXY);
     assertThat(risks.scenarios()).hasSize(4).allMatch(it -> it.outcome() == Outcome.NO_REDUNDANCY);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"OK, NO_REDUNDANCY", "ABSENT, STOPS", "FAILED, STOPS", "UNKNOWN, STOPS"})
+  void aFloatingIpMovesOnlyToANodeWhereItIsHealthy(Health standby, Outcome expected) {
+    Cluster cluster = cluster(PROXY);
+    SequencedMap<NodeName, NodeSurvey> nodes = new LinkedHashMap<>();
+    cluster.nodes().keySet().forEach(it -> nodes.put(it, new NodeSurvey.Unreachable("not asked")));
+    Context context = Context.of(cluster, new Observed(nodes), AllEngines.build());
+    List<LayerState> states =
+        List.of(
+            state("nginx", "web1", Health.OK, Activity.inUse("running")),
+            state("nginx", "web2", Health.OK, Activity.inUse("running")),
+            state("ip", "web1", Health.OK, Activity.inUse("here")),
+            state("ip", "web2", standby, Activity.STANDBY));
+    Status status = new Status(cluster, context.observed(), states, List.of(), List.of());
+    Risks risks = Risks.of(new LiveState(status, Differences.NONE, Map.of()), context);
+    assertThat(scenario(risks, "node:web1").outcome()).isEqualTo(expected);
+    assertThat(scenario(risks, "node:web2").outcome()).isEqualTo(Outcome.NO_REDUNDANCY);
+  }
+
+  private static LayerState state(String layer, String node, Health health, Activity activity) {
+    return new LayerState(
+        new LayerName(layer),
+        new NodeName(node),
+        health,
+        activity,
+        "",
+        Optional.empty(),
+        List.of());
   }
 
   @Test

@@ -34,26 +34,36 @@ record ActiveActiveOutage(Baseline baseline, Layer base) {
 
   private Consequence without(NodeName lost) {
     List<Layer> layers = baseline.cluster().upFrom(base);
-    // a floating IP is active on one node, and keepalived moves it
-    List<Layer> needed =
-        layers.stream().filter(layer -> !(layer instanceof Layer.Address)).toList();
-    List<NodeName> left =
+    List<NodeName> running =
         baseline.cluster().nodesOf(base).stream()
             .filter(node -> !node.equals(lost))
-            .filter(
-                node ->
-                    needed.stream()
-                        .allMatch(
-                            layer ->
-                                baseline.isActive(layer, node)
-                                    && baseline.health(layer, node) != Health.FAILED))
+            .filter(node -> layers.stream().allMatch(layer -> runs(layer, node)))
+            .toList();
+    if (running.isEmpty()) {
+      return new Consequence(layers, Outcome.STOPS, "No other node is known to run these layers.");
+    }
+    List<NodeName> left =
+        running.stream()
+            .filter(node -> layers.stream().allMatch(layer -> canHold(layer, node)))
             .toList();
     if (left.isEmpty()) {
-      return new Consequence(layers, Outcome.STOPS, "No other node is known to run these layers.");
+      return new Consequence(
+          layers, Outcome.STOPS, "No other node is known to be able to take over the floating IP.");
     }
     return new Consequence(
         layers,
         left.size() > 1 ? Outcome.CONTINUES : Outcome.NO_REDUNDANCY,
         "These layers continue on " + FailureWords.joined(left) + ".");
+  }
+
+  /** A floating IP is active on one node only, and keepalived moves it. */
+  private boolean runs(Layer layer, NodeName node) {
+    return layer instanceof Layer.Address
+        || (baseline.isActive(layer, node) && baseline.health(layer, node) != Health.FAILED);
+  }
+
+  /** A floating IP is healthy on a standby node only while keepalived runs there. */
+  private boolean canHold(Layer layer, NodeName node) {
+    return !(layer instanceof Layer.Address) || baseline.health(layer, node) == Health.OK;
   }
 }

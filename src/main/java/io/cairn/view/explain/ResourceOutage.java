@@ -195,7 +195,12 @@ record ResourceOutage(Baseline baseline, PacemakerOutlook pacemaker, Layer.Drbd 
     }
     NodeName next = others.getFirst();
     if (isManaged(link.node()) && isManaged(next)) {
-      return takeover(lost + ", so the resource moves to " + next + "." + yielding(next), next);
+      return isWatched(link)
+          ? takeover(lost + ", so the resource moves to " + next + "." + yielding(next), next)
+          : is(
+              Outcome.MANUAL,
+              "%s, and neither can Cairn. Nothing fails over, because the resource has no floating IP, container or VM on this link. Power off %s; if %s does not take over then, run `cairn failover %s %3$s`."
+                  .formatted(lost, link.node(), next, resource.name()));
     }
     return is(
         Outcome.MANUAL,
@@ -203,6 +208,13 @@ record ResourceOutage(Baseline baseline, PacemakerOutlook pacemaker, Layer.Drbd 
             ? "%s, and neither can Cairn. Power it off, and run `cairn failover %s %s`."
                 .formatted(lost, resource.name(), next)
             : "%s. Run `cairn move %s %s`.".formatted(lost, resource.name(), next));
+  }
+
+  /** Pacemaker watches only the networks of floating IPs, containers and VMs (AgentSettings). */
+  private boolean isWatched(Fault.Link link) {
+    return cluster().movingWith(resource).stream()
+        .filter(layer -> layer instanceof Layer.Address || layer instanceof Layer.Guest)
+        .anyMatch(layer -> link.serves(layer, cluster()));
   }
 
   /** The nodes to which the active one no longer replicates. */
