@@ -30,11 +30,8 @@ import java.util.Optional;
  * changes of the cluster file.
  */
 public final class WatchCluster implements AutoCloseable {
-  /**
-   * The wait for a node in each round. ssh(1) needs 30 s to notice a dead node, and a failover by
-   * BMC is over sooner (docs/high-availability.md).
-   */
-  public static final Duration PATIENCE = Duration.ofSeconds(10);
+  /** The longest time that a survey takes. */
+  public static final Duration LONGEST = SurveyRounds.LONGEST;
 
   private final Invocation invocation;
   private String digest;
@@ -51,19 +48,10 @@ public final class WatchCluster implements AutoCloseable {
   /**
    * One survey of the cluster.
    *
-   * @param answered the time of the answer of each node that has one
-   * @param time that of the oldest answer
+   * @param time when the nodes were asked
    * @param fileProblem why the file cannot be used; the context then has its last usable version
    */
-  public record Survey(
-      Context context,
-      Map<NodeName, Instant> answered,
-      Instant time,
-      Optional<String> fileProblem) {
-    public Survey {
-      answered = Map.copyOf(answered);
-    }
-  }
+  public record Survey(Context context, Instant time, Optional<String> fileProblem) {}
 
   private record Nodes(Cluster cluster, Collection<Host> hosts, SurveyRounds rounds) {
     /** In the background, because closing a host waits for its running survey. */
@@ -72,13 +60,12 @@ public final class WatchCluster implements AutoCloseable {
     }
   }
 
-  /** The next survey, after at most {@link #PATIENCE}. */
+  /** The next survey, after at most {@link #LONGEST}. */
   public Survey next() throws InterruptedException {
     reload();
     SurveyRounds.Round round = nodes.rounds().next();
     return new Survey(
         Context.of(nodes.cluster(), round.observed(), invocation.context().engines()),
-        round.answered(),
         round.time(),
         fileProblem);
   }
@@ -120,14 +107,10 @@ public final class WatchCluster implements AutoCloseable {
         hosts.values(),
         new SurveyRounds(
             hosts.keySet(),
-            node ->
-                surveyor
-                    .survey(cluster, List.of(Objects.requireNonNull(hosts.get(node))))
-                    .nodes()
-                    .firstEntry()
-                    .getValue(),
-            Clock.systemUTC(),
-            PATIENCE));
+            (node, keepalive) ->
+                surveyor.survey(
+                    cluster, Objects.requireNonNull(hosts.get(node)), List.of(), keepalive),
+            Clock.systemUTC()));
   }
 
   @Override

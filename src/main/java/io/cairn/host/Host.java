@@ -30,7 +30,7 @@ public interface Host extends AutoCloseable {
 
   /**
    * Runs a read-only script, and closes the connection if the node sends nothing for that long.
-   * {@code progress ''} counts as a keepalive.
+   * {@code progress ''} counts as a keepalive, and is reported as an empty line.
    */
   default ScriptOutcome query(String script, Duration silence, Consumer<String> progress) {
     return run(script, "", progress);

@@ -68,7 +68,13 @@ public final class SshHost implements Host {
 
   @Override
   public ScriptOutcome run(String script, String input, Consumer<String> progress) {
-    return run(script, input, progress, timeout::clear);
+    Consumer<String> withoutKeepalives =
+        line -> {
+          if (!line.isEmpty()) {
+            progress.accept(line);
+          }
+        };
+    return run(script, input, withoutKeepalives, timeout::clear);
   }
 
   @Override
@@ -223,9 +229,7 @@ public final class SshHost implements Host {
         if (said.get().startsWith(MARK + id)) {
           return ended(said.get().split(" "));
         }
-        if (!said.get().isEmpty()) {
-          progress.accept(said.get());
-        }
+        progress.accept(said.get());
       }
     }
 

@@ -6,13 +6,9 @@ import io.cairn.graph.NodeName;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.ExecutionException;
@@ -20,159 +16,158 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 
 /**
- * Repeated surveys for a display, in which no node can delay the others for long.
+ * Repeated surveys for a display, which wait for a slow node but not for a dead one. Keepalives
+ * tell them apart.
  *
- * <p>A round asks all idle nodes at the same time, so that their answers agree with each other. A
- * node that misses the end of the round counts as unreachable: its previous answer, beside the new
- * ones of its peers, could show two primaries after a failover. Only a node that is known to be
- * slow keeps its last answer, since it would otherwise alternate between reachable and unreachable.
+ * <p>A round asks all idle nodes at the same time, and contains only answers to that request: a
+ * node's previous answer, beside the new ones of its peers, could show two primaries after a
+ * failover.
  */
 public final class SurveyRounds {
-  private final Map<NodeName, Track> tracks = new LinkedHashMap<>();
-  private final Function<NodeName, NodeSurvey> survey;
-  private final InstantSource clock;
-  private final Duration patience;
+  /** The longest round: twice the 30 s that a survey can take on an emulated node under load. */
+  public static final Duration LONGEST = Duration.ofSeconds(60);
 
   /**
-   * Rounds over these nodes.
-   *
-   * @param survey surveys one node, however long that takes
-   * @param patience the longest wait in a round
+   * The wait for a node that has fallen silent. ssh(1) needs 30 s to notice a dead node, and a
+   * failover by BMC is over sooner (docs/high-availability.md).
    */
-  public SurveyRounds(
-      Collection<NodeName> nodes,
-      Function<NodeName, NodeSurvey> survey,
-      InstantSource clock,
-      Duration patience) {
-    nodes.forEach(node -> tracks.put(node, new Track(node)));
+  private static final Duration SILENCE = Duration.ofSeconds(10);
+
+  /** The first survey includes a login, for which SshHost allows 15 s. */
+  private static final Duration FIRST_SILENCE = Duration.ofSeconds(20);
+
+  private static final long POLL_MILLIS = 100;
+
+  private final List<Track> tracks;
+  private final Survey survey;
+  private final InstantSource clock;
+
+  public SurveyRounds(Collection<NodeName> nodes, Survey survey, InstantSource clock) {
+    this.tracks = nodes.stream().map(Track::new).toList();
     this.survey = survey;
     this.clock = clock;
-    this.patience = patience;
+  }
+
+  /** The survey of one node, however long it takes. */
+  @FunctionalInterface
+  public interface Survey {
+    /** Runs the keepalive whenever the node sends something. */
+    NodeSurvey of(NodeName node, Runnable keepalive);
   }
 
   /**
    * The result of a round.
    *
-   * @param answered the time of the answer of each node that has one
-   * @param time that of the oldest answer; without any, the end of the round
+   * @param time when the nodes were asked; no fact is older
    */
-  public record Round(Observed observed, Map<NodeName, Instant> answered, Instant time) {
-    public Round {
-      answered = Map.copyOf(answered);
-    }
-  }
+  public record Round(Observed observed, Instant time) {}
 
-  private record Answer(NodeSurvey survey, Instant arrived, Duration took) {}
+  private record Answer(NodeSurvey survey, Duration took) {}
 
-  /** Runs one round. It waits only for nodes that answered in time before. */
+  /** Runs one round, for at most {@link #LONGEST}. */
   public Round next() throws InterruptedException {
-    List<Track> awaited = new ArrayList<>();
-    for (Track track : tracks.values()) {
-      track.collect();
-      if (track.pending.isEmpty()) {
-        track.ask();
-        if (track.isPrompt()) {
-          awaited.add(track);
-        }
-      }
+    Instant start = clock.instant();
+    tracks.forEach(track -> track.begin(start));
+    for (Track track : tracks) {
+      track.await(start.plus(LONGEST));
     }
-    long end = System.nanoTime() + patience.toNanos();
-    for (Track track : awaited) {
-      track.await(end);
-    }
-    return round();
-  }
-
-  private Round round() {
     SequencedMap<NodeName, NodeSurvey> nodes = new LinkedHashMap<>();
-    Map<NodeName, Instant> answered = new HashMap<>();
-    for (Track track : tracks.values()) {
-      track.collect();
-      Optional<Answer> answer = track.usable();
-      nodes.put(
-          track.node,
-          answer
-              .map(Answer::survey)
-              .orElseGet(
-                  () ->
-                      new NodeSurvey.Unreachable(
-                          "no answer within " + patience.toSeconds() + " s")));
-      answer
-          .filter(it -> it.survey() instanceof NodeSurvey.Answered)
-          .ifPresent(it -> answered.put(track.node, it.arrived()));
-    }
-    return new Round(
-        new Observed(nodes),
-        answered,
-        answered.values().stream().min(Comparator.naturalOrder()).orElseGet(clock::instant));
+    tracks.forEach(track -> nodes.put(track.node, track.result()));
+    return new Round(new Observed(nodes), start);
   }
 
   /** The surveys of one node, of which at most one runs at a time. */
   private final class Track {
     private final NodeName node;
     private Optional<Future<Answer>> pending = Optional.empty();
-    private Optional<Answer> last = Optional.empty();
+    private volatile Instant heard = Instant.EPOCH;
+    private Duration tolerated = FIRST_SILENCE;
+    private boolean isAskedInThisRound;
+
+    /** Whether the last survey succeeded in time, so that the next one is worth waiting for. */
+    private boolean isAwaited = true;
+
+    /** Why the node last had no answer. */
+    private String reason = "";
 
     Track(NodeName node) {
       this.node = node;
     }
 
-    void ask() {
-      Instant asked = clock.instant();
-      FutureTask<Answer> task =
-          new FutureTask<>(
-              () -> {
-                NodeSurvey result = survey.apply(node);
-                Instant arrived = clock.instant();
-                return new Answer(result, arrived, Duration.between(asked, arrived));
-              });
-      pending = Optional.of(task);
-      Thread.ofPlatform().daemon().name("survey of " + node).start(task);
-    }
-
-    boolean isPrompt() {
-      return last.map(
-              it ->
-                  it.survey() instanceof NodeSurvey.Answered && it.took().compareTo(patience) <= 0)
-          .orElse(true);
-    }
-
-    void await(long end) throws InterruptedException {
-      try {
-        pending.orElseThrow().get(end - System.nanoTime(), TimeUnit.NANOSECONDS);
-      } catch (TimeoutException | ExecutionException _) {
-        // the survey stays pending, or collect() reports its failure
+    void begin(Instant start) {
+      // an answer that missed its round only shows whether the node is back
+      var _ = collect();
+      isAskedInThisRound = pending.isEmpty();
+      if (isAskedInThisRound) {
+        heard = start;
+        FutureTask<Answer> task =
+            new FutureTask<>(
+                () -> {
+                  NodeSurvey result = survey.of(node, () -> heard = clock.instant());
+                  return new Answer(result, Duration.between(start, clock.instant()));
+                });
+        pending = Optional.of(task);
+        Thread.ofPlatform().daemon().name("survey of " + node).start(task);
       }
     }
 
-    void collect() {
-      if (pending.filter(Future::isDone).isPresent()) {
-        Future<Answer> done = pending.orElseThrow();
-        pending = Optional.empty();
-        if (done.state() == Future.State.FAILED) {
-          throw new IllegalStateException(
-              "This is a bug in Cairn: a survey failed", done.exceptionNow());
+    void await(Instant end) throws InterruptedException {
+      Future<Answer> running = pending.orElseThrow();
+      while (isAwaited && !running.isDone()) {
+        Instant now = clock.instant();
+        if (now.isAfter(heard.plus(tolerated))) {
+          giveUp("no answer within " + tolerated.toSeconds() + " s");
+        } else if (now.isAfter(end)) {
+          giveUpAsTooSlow();
+        } else {
+          try {
+            running.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+          } catch (TimeoutException | ExecutionException _) {
+            // the survey still runs, or collect() reports its failure
+          }
         }
-        last = Optional.of(done.resultNow());
       }
     }
 
-    Optional<Answer> usable() {
-      if (pending.isEmpty()) {
-        return last;
-      }
-      return last.filter(
-          it ->
-              it.survey() instanceof NodeSurvey.Unreachable
-                  || (!isPrompt() && clock.instant().isBefore(it.arrived().plus(kept(it)))));
+    NodeSurvey result() {
+      return collect()
+          .filter(_ -> isAskedInThisRound)
+          .orElseGet(() -> new NodeSurvey.Unreachable(reason));
     }
 
-    /** Long enough for a second survey of the same length, but not for one that hangs. */
-    private Duration kept(Answer slow) {
-      return slow.took().plus(patience.multipliedBy(2));
+    /** The node's answer, if its survey has ended, and succeeded in time. */
+    private Optional<NodeSurvey> collect() {
+      if (pending.filter(Future::isDone).isEmpty()) {
+        return Optional.empty();
+      }
+      Future<Answer> done = pending.orElseThrow();
+      pending = Optional.empty();
+      if (done.state() == Future.State.FAILED) {
+        throw new IllegalStateException(
+            "This is a bug in Cairn: a survey failed", done.exceptionNow());
+      }
+      Answer answer = done.resultNow();
+      if (answer.survey() instanceof NodeSurvey.Unreachable(var why)) {
+        giveUp(why);
+      } else if (answer.took().compareTo(LONGEST) > 0) {
+        giveUpAsTooSlow();
+      } else {
+        isAwaited = true;
+        // an overloaded node is late with its keepalives too
+        tolerated = answer.took().compareTo(SILENCE) > 0 ? answer.took() : SILENCE;
+      }
+      return isAwaited ? Optional.of(answer.survey()) : Optional.empty();
+    }
+
+    private void giveUpAsTooSlow() {
+      giveUp("its survey takes more than " + LONGEST.toSeconds() + " s");
+    }
+
+    private void giveUp(String why) {
+      isAwaited = false;
+      reason = why;
     }
   }
 }

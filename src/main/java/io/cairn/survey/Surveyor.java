@@ -59,6 +59,18 @@ public final class Surveyor {
   }
 
   /**
+   * Surveys one node in the calling thread.
+   *
+   * @param extra probes beyond those of the engines
+   * @param keepalive runs about once a second while the node works on the survey
+   */
+  public NodeSurvey survey(Cluster cluster, Host host, List<Probe> extra, Runnable keepalive) {
+    List<Probe> probes = new ArrayList<>(probes(cluster, host.node()));
+    probes.addAll(extra);
+    return ask(cluster, host, probes, "", _ -> keepalive.run());
+  }
+
+  /**
    * Surveys the nodes after their boot units have started, waiting at most three minutes.
    *
    * @param waits receives the awaited units, once per node and attempt
@@ -99,7 +111,14 @@ public final class Surveyor {
     Map<NodeName, FutureTask<NodeSurvey>> answers = new LinkedHashMap<>();
     for (Host host : hosts) {
       FutureTask<NodeSurvey> answer =
-          new FutureTask<>(() -> ask(cluster, host, before, progress.apply(host.node())));
+          new FutureTask<>(
+              () ->
+                  ask(
+                      cluster,
+                      host,
+                      probes(cluster, host.node()),
+                      before,
+                      progress.apply(host.node())));
       answers.put(host.node(), answer);
       host.threads().start(answer);
     }
@@ -119,8 +138,9 @@ public final class Surveyor {
     }
   }
 
-  private NodeSurvey ask(Cluster cluster, Host host, String before, Consumer<String> progress) {
-    SurveyScript script = new SurveyScript(probes(cluster, host.node()), deadlines);
+  private NodeSurvey ask(
+      Cluster cluster, Host host, List<Probe> probes, String before, Consumer<String> progress) {
+    SurveyScript script = new SurveyScript(probes, deadlines);
     Instant asked = clock.instant();
     // the node reports its time while the script runs: the arrival of that line is a better
     // reference than the script's start, which a login or other probes may have delayed

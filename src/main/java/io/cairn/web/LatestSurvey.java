@@ -21,7 +21,8 @@ public final class LatestSurvey {
 
   /** The interval is the pause between two surveys. */
   public LatestSurvey(Duration interval, boolean isLab, InstantSource clock) {
-    this.lifetime = interval.plus(WatchCluster.PATIENCE).plus(SLACK);
+    // a survey ages from its start, and is replaced at the end of the next one
+    this.lifetime = interval.plus(WatchCluster.LONGEST.multipliedBy(2)).plus(SLACK);
     this.isLab = isLab;
     this.clock = clock;
   }

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +92,21 @@ class SshHostTest {
       assertThat(host.run("echo again", "", _ -> {}))
           .isEqualTo(new ScriptOutcome.Ended(new Reply(0, "again\n", "")));
     }
+  }
+
+  @Test
+  void reportsKeepalivesOnlyForAQuery() {
+    String script = "progress ''; progress half";
+    List<String> ofQuery = new ArrayList<>();
+    List<String> ofRun = new ArrayList<>();
+    try (SshHost host =
+        new SshHost(
+            new NodeName("n1"), () -> new SshChannel(List.of("dash")), new NodeLock.Reading())) {
+      host.query(script, Duration.ofMinutes(1), ofQuery::add);
+      host.run(script, "", ofRun::add);
+    }
+    assertThat(ofQuery).containsSubsequence("", "half");
+    assertThat(ofRun).containsExactly("half");
   }
 
   @Test

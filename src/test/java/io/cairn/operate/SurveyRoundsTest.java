@@ -7,35 +7,32 @@ import io.cairn.engine.fact.Observed.NodeSurvey;
 import io.cairn.graph.NodeName;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Rounds over two nodes, of which node2 answers only when the test lets it. */
+/** Rounds over two nodes. The test answers for them, and moves the clock. */
 @Timeout(60)
 class SurveyRoundsTest {
   private static final NodeName NODE1 = new NodeName("node1");
   private static final NodeName NODE2 = new NodeName("node2");
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
 
   private final NodeSurvey answer;
-  private final BlockingQueue<NodeSurvey> answers = new LinkedBlockingQueue<>();
-  private final AtomicInteger asked = new AtomicInteger();
+  private final BlockingQueue<Request> toNode1 = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Request> toNode2 = new LinkedBlockingQueue<>();
   private final AtomicLong seconds = new AtomicLong();
+
+  // node1 is asked last: its request shows that the round has begun for both
   private final SurveyRounds rounds =
       new SurveyRounds(
-          List.of(NODE1, NODE2),
-          this::survey,
-          () -> Instant.ofEpochSecond(seconds.get()),
-          PATIENCE);
+          List.of(NODE2, NODE1), this::survey, () -> Instant.ofEpochSecond(seconds.get()));
 
   SurveyRoundsTest() throws IOException {
     answer =
@@ -46,65 +43,111 @@ class SurveyRoundsTest {
             .getValue();
   }
 
-  private NodeSurvey survey(NodeName node) {
-    if (node.equals(NODE1)) {
-      return answer;
+  private record Request(Thread thread, Runnable keepalive, BlockingQueue<NodeSurvey> reply) {
+    void answer(NodeSurvey survey) throws InterruptedException {
+      reply.add(survey);
+      thread.join();
     }
-    asked.incrementAndGet();
+  }
+
+  private NodeSurvey survey(NodeName node, Runnable keepalive) {
+    Request request = new Request(Thread.currentThread(), keepalive, new LinkedBlockingQueue<>());
+    (node.equals(NODE1) ? toNode1 : toNode2).add(request);
     try {
-      return answers.take();
+      return request.reply().take();
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }
   }
 
-  private SurveyRounds.Round until(Predicate<SurveyRounds.Round> condition)
-      throws InterruptedException {
-    SurveyRounds.Round round = rounds.next();
-    while (!condition.test(round)) {
-      round = rounds.next();
+  /** Starts a round, in which node1 answers at once. */
+  private Callable<SurveyRounds.Round> start() throws InterruptedException {
+    FutureTask<SurveyRounds.Round> round = new FutureTask<>(rounds::next);
+    Thread.ofPlatform().daemon().start(round);
+    toNode1.take().answer(answer);
+    return round::get;
+  }
+
+  private Map<NodeName, String> unreachable(Callable<SurveyRounds.Round> round) throws Exception {
+    return round.call().observed().unreachable();
+  }
+
+  private Request workFor(int duration) throws InterruptedException {
+    Request request = toNode2.take();
+    for (int i = 0; i < duration; i++) {
+      seconds.incrementAndGet();
+      request.keepalive().run();
     }
-    return round;
+    return request;
+  }
+
+  private SurveyRounds.Round roundOf(int duration) throws Exception {
+    var round = start();
+    workFor(duration).answer(answer);
+    return round.call();
   }
 
   @Test
-  void aNodeThatFallsSilentLosesItsAnswerAndIsAskedOnlyOnce() throws InterruptedException {
-    answers.add(answer);
-    assertThat(rounds.next().answered()).containsOnlyKeys(NODE1, NODE2);
-    assertThat(rounds.next().observed().unreachable())
-        .isEqualTo(Map.of(NODE2, "no answer within 1 s"));
-
-    long start = System.nanoTime();
-    for (int i = 0; i < 20; i++) {
-      assertThat(rounds.next().answered()).containsOnlyKeys(NODE1);
+  void aSlowNodeIsInEveryRoundWithTheTimeOfTheRequest() throws Exception {
+    for (int duration : List.of(30, 1, 25, 9, 12, 60, 10)) {
+      Instant asked = Instant.ofEpochSecond(seconds.addAndGet(5));
+      SurveyRounds.Round round = roundOf(duration);
+      assertThat(round.observed().unreachable()).isEmpty();
+      assertThat(round.time()).isEqualTo(asked);
     }
-    assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(PATIENCE.multipliedBy(10));
-    assertThat(asked).hasValue(2);
   }
 
   @Test
-  void aDeadNodeKeepsItsReasonUntilItIsBack() throws InterruptedException {
-    answers.add(new NodeSurvey.Unreachable("No route to host"));
-    rounds.next();
-    assertThat(rounds.next().observed().unreachable()).isEqualTo(Map.of(NODE2, "No route to host"));
-    answers.addAll(List.of(answer, answer));
-    assertThat(until(round -> round.answered().containsKey(NODE2)).observed().unreachable())
-        .isEmpty();
+  void aNodeThatFallsSilentDelaysOneRoundAndIsAskedOnlyOnce() throws Exception {
+    roundOf(1);
+    var round = start();
+    workFor(3);
+    seconds.addAndGet(11);
+    assertThat(unreachable(round)).isEqualTo(Map.of(NODE2, "no answer within 10 s"));
+    assertThat(unreachable(start())).isEqualTo(Map.of(NODE2, "no answer within 10 s"));
+    assertThat(toNode2).isEmpty();
   }
 
   @Test
-  void aSlowNodeKeepsItsAnswerWithItsAgeForALimitedTime() throws InterruptedException {
-    rounds.next();
-    seconds.set(5);
-    answers.add(answer);
-    until(round -> round.answered().containsKey(NODE2));
+  void aSlowNodeMayBeSilentForAsLongAsItsLastSurveyTook() throws Exception {
+    roundOf(25);
+    var round = start();
+    seconds.addAndGet(26);
+    assertThat(unreachable(round)).isEqualTo(Map.of(NODE2, "no answer within 25 s"));
+  }
 
-    seconds.set(11);
-    SurveyRounds.Round kept = rounds.next();
-    assertThat(kept.answered()).containsOnlyKeys(NODE1, NODE2);
-    assertThat(kept.time()).isEqualTo(Instant.ofEpochSecond(5));
+  @Test
+  void aDeadNodeKeepsItsReasonUntilItIsBack() throws Exception {
+    var round = start();
+    toNode2.take().answer(new NodeSurvey.Unreachable("No route to host"));
+    assertThat(unreachable(round)).isEqualTo(Map.of(NODE2, "No route to host"));
+    assertThat(unreachable(start())).isEqualTo(Map.of(NODE2, "No route to host"));
+    workFor(20).answer(answer);
+    assertThat(roundOf(20).observed().unreachable()).isEmpty();
+  }
 
-    seconds.set(12);
-    assertThat(rounds.next().answered()).containsOnlyKeys(NODE1);
+  @Test
+  void anAnswerToAnEarlierRoundIsNotShown() throws Exception {
+    var first = start();
+    Request late = toNode2.take();
+    seconds.addAndGet(21);
+    assertThat(unreachable(first)).containsOnlyKeys(NODE2);
+
+    FutureTask<SurveyRounds.Round> second = new FutureTask<>(rounds::next);
+    Thread.ofPlatform().daemon().start(second);
+    Request prompt = toNode1.take();
+    late.answer(answer);
+    prompt.answer(answer);
+    assertThat(unreachable(second::get)).containsOnlyKeys(NODE2);
+  }
+
+  @Test
+  void aNodeThatIsTooSlowStaysUnreachableAndDelaysOneRound() throws Exception {
+    Map<NodeName, String> tooSlow = Map.of(NODE2, "its survey takes more than 60 s");
+    var round = start();
+    Request request = workFor(61);
+    assertThat(unreachable(round)).isEqualTo(tooSlow);
+    request.answer(answer);
+    assertThat(unreachable(start())).isEqualTo(tooSlow);
   }
 }

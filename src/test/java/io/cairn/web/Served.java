@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.app.WatchCluster;
 import io.cairn.cli.PlanCasesTest;
 import io.cairn.engine.Context;
-import io.cairn.graph.NodeName;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,9 +12,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -42,11 +39,7 @@ public final class Served implements AutoCloseable {
   }
 
   static WatchCluster.Survey survey(Context context, Instant time) {
-    Map<NodeName, Instant> answered = new HashMap<>();
-    context.cluster().nodes().keySet().stream()
-        .filter(node -> context.facts(node).isPresent())
-        .forEach(node -> answered.put(node, time));
-    return new WatchCluster.Survey(context, answered, time, Optional.empty());
+    return new WatchCluster.Survey(context, time, Optional.empty());
   }
 
   void show(String name) throws IOException {

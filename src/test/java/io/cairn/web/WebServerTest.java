@@ -153,7 +153,10 @@ class WebServerTest {
     Context context = PlanCasesTest.context(Served.CASES.resolve("automatic/witness"));
     served.show(context);
     assertThat(get("/metrics")).endsWith("\r\n\r\n" + Metrics.of(context, Served.START));
-    served.pass(Duration.ofSeconds(21));
+    // two surveys of 60 s, and the pause between them
+    served.pass(Duration.ofSeconds(125));
+    assertThat(get("/metrics")).endsWith("\r\n\r\n" + Metrics.of(context, Served.START));
+    served.pass(Duration.ofSeconds(6));
     assertThat(get("/metrics")).startsWith("HTTP/1.1 503");
   }
 

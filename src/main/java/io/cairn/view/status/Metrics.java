@@ -41,7 +41,7 @@ public final class Metrics {
     this.cluster = Labels.of("cluster", cluster.name().text());
   }
 
-  /** The metrics of one survey, which ended at that time. */
+  /** The metrics of one survey, which was made at that time. */
   public static String of(Context context, Instant surveyed) {
     Status status = Status.of(context);
     Metrics metrics = new Metrics(context.cluster());

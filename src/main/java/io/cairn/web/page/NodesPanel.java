@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The nodes themselves, apart from their layers. */
@@ -30,7 +29,7 @@ record NodesPanel(List<Row> nodes) {
       String answered,
       List<String> problems) {}
 
-  static NodesPanel of(Status status, Map<NodeName, Instant> answered) {
+  static NodesPanel of(Status status, Instant asked) {
     Map<NodeName, List<NodeState>> aspects =
         status.aspects().stream().collect(Collectors.groupingBy(NodeState::node));
     Map<NodeName, String> unreachable = status.observed().unreachable();
@@ -49,9 +48,7 @@ record NodesPanel(List<Row> nodes) {
               node.ssh().host(),
               status.cluster().policy().witness().filter(node.name()::equals).isPresent(),
               silence == null ? Badge.of(worst) : Badge.of(Health.FAILED, "does not answer"),
-              Optional.ofNullable(answered.get(node.name()))
-                  .map(time -> String.valueOf(time.toEpochMilli()))
-                  .orElse(""),
+              silence == null ? String.valueOf(asked.toEpochMilli()) : "",
               silence == null
                   ? affected.stream()
                       .map(aspect -> aspect.aspect() + ": " + aspect.detail())

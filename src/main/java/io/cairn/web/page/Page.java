@@ -58,7 +58,7 @@ public final class Page {
 
   private record Region(String id, String digest, String html) {}
 
-  /** The time of the survey's oldest answer. */
+  /** When the nodes were asked. */
   public Instant time() {
     return survey.time();
   }
@@ -84,7 +84,7 @@ public final class Page {
                     SummaryPanel.of(state, survey.fileProblem().orElse(""), isLab)
                         .with(risks().map(WhatIfPanel::tile).stream().toList())),
             region("stack", "", () -> StackPanel.of(state)),
-            region("nodes", "", () -> NodesPanel.of(status, survey.answered())),
+            region("nodes", "", () -> NodesPanel.of(status, survey.time())),
             region("storage", "", () -> StoragePanel.of(status, context)),
             region("findings", "", () -> FindingsPanel.of(status)),
             region("plan", "", () -> PlanPanel.of(state.differences(), context)),
