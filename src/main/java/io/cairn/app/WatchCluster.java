@@ -27,7 +27,7 @@ import java.util.Optional;
 
 /**
  * The surveys behind {@code cairn serve}: one series for all viewers. They take no lock, and follow
- * changes of the cluster file.
+ * changes of the cluster file, and of the files that it names.
  */
 public final class WatchCluster implements AutoCloseable {
   /** The longest time that a survey takes. */
@@ -41,7 +41,7 @@ public final class WatchCluster implements AutoCloseable {
   /** Parses the file; the nodes are contacted by the first survey. */
   public WatchCluster(Invocation invocation) {
     this.invocation = invocation;
-    this.digest = invocation.source().digest();
+    this.digest = invocation.source().version().digest();
     this.nodes = open(invocation.parse());
   }
 
@@ -73,9 +73,9 @@ public final class WatchCluster implements AutoCloseable {
   private void reload() {
     ClusterSource source = invocation.source();
     try {
-      String current = source.digest();
-      if (!current.equals(digest)) {
-        if (!(source.parsed() instanceof ParseResult.Parsed(var file))) {
+      ClusterSource.Version current = source.version();
+      if (!current.digest().equals(digest)) {
+        if (!(current.result() instanceof ParseResult.Parsed(var file))) {
           fileProblem =
               Optional.of(
                   "%1$s has errors; 'cairn check %1$s' lists them.".formatted(source.path()));
@@ -84,7 +84,7 @@ public final class WatchCluster implements AutoCloseable {
         Nodes former = nodes;
         nodes = open(file);
         former.close();
-        digest = current;
+        digest = current.digest();
       }
       fileProblem = Optional.empty();
     } catch (UserException | LabFailure e) {

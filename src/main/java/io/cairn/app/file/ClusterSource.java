@@ -4,6 +4,7 @@ import io.cairn.app.port.Reporter;
 import io.cairn.app.port.UserException;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
+import io.cairn.cluster.grammar.LocalFiles;
 import io.cairn.cluster.yaml.FileText;
 import io.cairn.cluster.yaml.Problem;
 import io.cairn.diagnostic.Finding;
@@ -82,6 +83,36 @@ public final class ClusterSource {
   /** The file or its errors; nothing is reported. */
   public ParseResult parsed() {
     return ClusterFile.parse(file.toString(), content(), provisioned, new NeighborFiles(file));
+  }
+
+  /**
+   * The file as it is now.
+   *
+   * @param digest changes with its text, and with each file that it names with {@code from}
+   */
+  public record Version(ParseResult result, String digest) {}
+
+  /** Like {@link #parsed}, with the digest of everything that was read for it. */
+  public Version version() {
+    FileText content = content();
+    StringBuilder digests = new StringBuilder(Sha256.hex(content.text()));
+    LocalFiles recorded =
+        name -> {
+          LocalFiles.Result read = new NeighborFiles(file).read(name);
+          digests.append(Sha256.hex(asText(read)));
+          return read;
+        };
+    ParseResult result = ClusterFile.parse(file.toString(), content, provisioned, recorded);
+    return new Version(result, Sha256.hex(digests.toString()));
+  }
+
+  private static String asText(LocalFiles.Result read) {
+    return switch (read) {
+      // this charset has a character for every byte
+      case LocalFiles.Bytes(var bytes) ->
+          "bytes " + StandardCharsets.ISO_8859_1.decode(bytes.duplicate());
+      case LocalFiles.Unreadable(var why) -> "unreadable " + why;
+    };
   }
 
   /** Reports the problems, and returns the error that ends the command. */
