@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** {@code cairn notify} and {@code cairn events}. */
 public record ManageAlerts(Invocation invocation) {
@@ -24,7 +25,27 @@ public record ManageAlerts(Invocation invocation) {
    *
    * @param unread the nodes whose history is missing from them
    */
-  public record Timeline(List<ClusterEvent> events, List<NodeName> unread) {}
+  public record Timeline(List<ClusterEvent> events, List<NodeName> unread) {
+    /** Merges the histories; that of a node is empty if it could not be read. */
+    static Timeline of(List<NodeName> nodes, Function<NodeName, Optional<Reply>> history) {
+      List<ClusterEvent> events = new ArrayList<>();
+      List<NodeName> unread = new ArrayList<>();
+      for (NodeName node : nodes) {
+        history
+            .apply(node)
+            .ifPresentOrElse(
+                reply -> events.addAll(NotifyOperations.events(node, reply)),
+                () -> unread.add(node));
+      }
+      events.sort(Comparator.comparing(ClusterEvent::time));
+      return new Timeline(List.copyOf(events), List.copyOf(unread));
+    }
+
+    Timeline latest(int count) {
+      return new Timeline(
+          events.subList(Math.max(0, events.size() - count), events.size()), unread);
+    }
+  }
 
   /** Asks for the secret URL, and stores it on the nodes. */
   public void setWebhook() {
@@ -72,19 +93,16 @@ public record ManageAlerts(Invocation invocation) {
     try (Session session = invocation.reading()) {
       receivers(session);
       List<NodeName> nodes = NotifyOperations.nodes(session.cluster());
-      List<ClusterEvent> events = new ArrayList<>();
-      List<NodeName> unread = new ArrayList<>();
-      for (NodeName node : nodes) {
-        successful(node, session.connection().ask(node, NotifyOperations.HISTORY), session)
-            .ifPresentOrElse(
-                reply -> events.addAll(NotifyOperations.events(node, reply)),
-                () -> unread.add(node));
-      }
-      if (unread.equals(nodes)) {
+      Timeline timeline =
+          Timeline.of(
+              nodes,
+              node ->
+                  successful(
+                      node, session.connection().ask(node, NotifyOperations.HISTORY), session));
+      if (timeline.unread().equals(nodes)) {
         throw new UserException("no node's history could be read.");
       }
-      events.sort(Comparator.comparing(ClusterEvent::time));
-      return new Timeline(List.copyOf(events), List.copyOf(unread));
+      return timeline;
     }
   }
 

@@ -7,12 +7,15 @@ import io.cairn.app.session.Invocation;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
 import io.cairn.engine.Context;
+import io.cairn.engine.fact.Observed;
+import io.cairn.engine.notify.NotifyOperations;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.NodeName;
 import io.cairn.host.Host;
 import io.cairn.host.NodeLock;
 import io.cairn.operate.SurveyRounds;
 import io.cairn.provider.lab.local.LabFailure;
+import io.cairn.shell.Reply;
 import io.cairn.survey.Deadlines;
 import io.cairn.survey.Surveyor;
 import java.time.Clock;
@@ -49,9 +52,14 @@ public final class WatchCluster implements AutoCloseable {
    * One survey of the cluster.
    *
    * @param time when the nodes were asked
+   * @param timeline the latest events; empty if no node reports events
    * @param fileProblem why the file cannot be used; the context then has its last usable version
    */
-  public record Survey(Context context, Instant time, Optional<String> fileProblem) {}
+  public record Survey(
+      Context context,
+      Instant time,
+      Optional<ManageAlerts.Timeline> timeline,
+      Optional<String> fileProblem) {}
 
   private record Nodes(Cluster cluster, Collection<Host> hosts, SurveyRounds rounds) {
     /** In the background, because closing a host waits for its running survey. */
@@ -67,7 +75,24 @@ public final class WatchCluster implements AutoCloseable {
     return new Survey(
         Context.of(nodes.cluster(), round.observed(), invocation.context().engines()),
         round.time(),
+        timeline(round.observed()),
         fileProblem);
+  }
+
+  private Optional<ManageAlerts.Timeline> timeline(Observed observed) {
+    List<NodeName> reporting = NotifyOperations.nodes(nodes.cluster());
+    if (reporting.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ManageAlerts.Timeline.of(
+                reporting,
+                node ->
+                    observed
+                        .facts(node)
+                        .flatMap(facts -> facts.reply(NotifyOperations.LATEST.name()))
+                        .filter(Reply::ok))
+            .latest(NotifyOperations.LATEST_COUNT));
   }
 
   private void reload() {
@@ -100,6 +125,9 @@ public final class WatchCluster implements AutoCloseable {
     cluster
         .nodes()
         .forEach((name, node) -> hosts.put(name, connector.to(node, new NodeLock.Reading())));
+    // the events are part of the survey, whose deadlines keep a dead or blocked node from stalling
+    // it
+    List<NodeName> reporting = NotifyOperations.nodes(cluster);
     Surveyor surveyor =
         new Surveyor(invocation.context().engines(), Clock.systemUTC(), Deadlines.SHORT);
     return new Nodes(
@@ -109,7 +137,10 @@ public final class WatchCluster implements AutoCloseable {
             hosts.keySet(),
             (node, keepalive) ->
                 surveyor.survey(
-                    cluster, Objects.requireNonNull(hosts.get(node)), List.of(), keepalive),
+                    cluster,
+                    Objects.requireNonNull(hosts.get(node)),
+                    reporting.contains(node) ? List.of(NotifyOperations.LATEST) : List.of(),
+                    keepalive),
             Clock.systemUTC()));
   }
 

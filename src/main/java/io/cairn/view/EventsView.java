@@ -31,11 +31,20 @@ public final class EventsView {
 
   private static List<Table.Cell> row(ClusterEvent event) {
     return List.of(
-        Table.Cell.of(TIME.format(event.time())),
+        Table.Cell.of(time(event)),
         Table.Cell.of(event.node().text()),
         new Table.Cell(color(event.severity()), event.severity()),
-        // without the cluster's name, with which every title begins
-        Table.Cell.of(event.title().replaceFirst("^[^:]*: ", "")));
+        Table.Cell.of(title(event)));
+  }
+
+  /** The event's time in UTC. */
+  public static String time(ClusterEvent event) {
+    return TIME.format(event.time());
+  }
+
+  /** Without the cluster's name, with which every title begins. */
+  public static String title(ClusterEvent event) {
+    return event.title().replaceFirst("^[^:]*: ", "");
   }
 
   private static Color color(String severity) {

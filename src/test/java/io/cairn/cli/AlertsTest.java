@@ -3,6 +3,10 @@ package io.cairn.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.app.ManageAlerts;
+import io.cairn.app.WatchCluster;
+import io.cairn.app.WatchClusterTest;
+import io.cairn.engine.ClusterEvent;
 import io.cairn.engine.Context;
 import io.cairn.engine.Engine;
 import io.cairn.engine.Engines;
@@ -13,7 +17,9 @@ import io.cairn.engine.notify.NotifyEngine;
 import io.cairn.engine.notify.WebhookReceiver;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Node;
 import io.cairn.graph.NodeName;
+import io.cairn.host.Host;
 import io.cairn.host.NodeLock;
 import io.cairn.host.SshHost;
 import io.cairn.shell.Jackson;
@@ -81,10 +87,18 @@ class AlertsTest {
 
   private Typed cairn(String... words) {
     return Typed.run(
-        new Engines(List.of(new MarkerProbe(), new NotifyEngine())),
-        (node, _) -> new SshHost(node.name(), () -> dial(node.name()), new NodeLock.Reading()),
+        engines(),
+        (node, _) -> host(node),
         Stream.concat(Stream.of(words), Stream.of("-f", directory + "/cluster.yaml"))
             .toArray(String[]::new));
+  }
+
+  private static Engines engines() {
+    return new Engines(List.of(new MarkerProbe(), new NotifyEngine()));
+  }
+
+  private Host host(Node node) {
+    return new SshHost(node.name(), () -> dial(node.name()), new NodeLock.Reading());
   }
 
   private Desk.Local dial(NodeName node) throws IOException {
@@ -204,6 +218,36 @@ class AlertsTest {
     JsonNode json = Jackson.JSON.readTree(exits(2, cairn("events", "--json")).out());
     assertThat(json.path("unread").toString()).isEqualTo("[\"node1\"]");
     assertThat(json.path("events").findValuesAsText("command")).containsExactly("cairn status");
+  }
+
+  @Test
+  void theSurveysOfServeHaveTheLatestEventsOfTheNodesThatAnswer() throws Exception {
+    declare("notify: { mail: root }");
+    assertThat(servedTimeline().unread()).hasSize(2);
+    exits(0, cairn("apply", "--yes"));
+    for (int minute = 10; minute < 21; minute++) {
+      record(
+          "node1", "03:%d:00".formatted(minute), "moved info r%d Moved Primary.".formatted(minute));
+    }
+    record("node2", "03:19:30", "moved info other Moved Primary.");
+    assertThat(servedTimeline().events())
+        .extracting(ClusterEvent::subject)
+        .hasSize(10)
+        .startsWith("r12")
+        .endsWith("r19", "other", "r20");
+
+    Files.createFile(directory.resolve("node1.dead"));
+    ManageAlerts.Timeline partial = servedTimeline();
+    assertThat(partial.unread()).containsExactly(new NodeName("node1"));
+    assertThat(partial.events()).extracting(ClusterEvent::subject).containsExactly("other");
+  }
+
+  private ManageAlerts.Timeline servedTimeline() throws InterruptedException {
+    try (WatchCluster watch =
+        WatchClusterTest.watch(
+            directory.resolve("cluster.yaml"), engines(), (node, _) -> host(node))) {
+      return watch.next().timeline().orElseThrow();
+    }
   }
 
   private void record(String node, String time, String arguments) throws IOException {

@@ -2,11 +2,16 @@ package io.cairn.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.app.ManageAlerts;
 import io.cairn.cli.PlanCasesTest;
+import io.cairn.engine.ClusterEvent;
+import io.cairn.graph.NodeName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -161,6 +166,48 @@ class BrowserTest {
       assertThat(browser.text()).contains("If disk /dev/disk/by-id/virtio-store1 of node1 fails");
       assertThat(browser.errors()).isEmpty();
     }
+  }
+
+  @Test
+  void theLatestEventComesFirstAndStaysText() throws IOException {
+    try (Served served = new Served()) {
+      served.show("erp/applied");
+      Chromium browser = open(served.server.link(), 1440, 1500, "light");
+      browser.awaitText("cases: healthy");
+      assertThat(browser.text()).doesNotContain("cairn events");
+
+      served.show("erp/applied", new ManageAlerts.Timeline(List.of(), List.of()));
+      browser.awaitText("No events.");
+
+      List<ClusterEvent> events =
+          List.of(
+              event(0, "info", "r0 was moved from node2 to node1", "r0 is primary on node1."),
+              event(60, "critical", "r0 lost its replica", MARKUP));
+      served.show(
+          "erp/node-off", new ManageAlerts.Timeline(events, List.of(new NodeName("node2"))));
+      browser.awaitText("The events of node2 could not be read.");
+      browser.screenshot("events");
+      assertThat(browser.text())
+          .containsSubsequence(
+              "r0 lost its replica",
+              MARKUP,
+              "2026-12-01 12:01:00 UTC, reported by node1",
+              "r0 was moved");
+      assertThat(browser.errors()).isEmpty();
+    }
+  }
+
+  private static ClusterEvent event(int second, String severity, String title, String message) {
+    return new ClusterEvent(
+        "id",
+        Served.START.plusSeconds(second),
+        new NodeName("node1"),
+        "kind",
+        severity,
+        "r0",
+        "cases: " + title,
+        message,
+        Optional.empty());
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.cairn.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.app.ManageAlerts;
 import io.cairn.app.WatchCluster;
 import io.cairn.cli.PlanCasesTest;
 import io.cairn.engine.Context;
@@ -39,7 +40,7 @@ public final class Served implements AutoCloseable {
   }
 
   static WatchCluster.Survey survey(Context context, Instant time) {
-    return new WatchCluster.Survey(context, time, Optional.empty());
+    return new WatchCluster.Survey(context, time, Optional.empty(), Optional.empty());
   }
 
   void show(String name) throws IOException {
@@ -48,6 +49,12 @@ public final class Served implements AutoCloseable {
 
   void show(Context context) {
     latest.set(survey(context, latest.now()));
+  }
+
+  void show(String name, ManageAlerts.Timeline timeline) throws IOException {
+    Context context = PlanCasesTest.context(CASES.resolve(name));
+    latest.set(
+        new WatchCluster.Survey(context, latest.now(), Optional.of(timeline), Optional.empty()));
   }
 
   void pass(Duration time) {

@@ -25,14 +25,23 @@ public final class NotifyOperations {
   public static final String TEST = INSTALLED + "sh " + Watcher.SCRIPT + " test";
 
   /** Prints the node's history, one JSON object on each line. */
-  public static final Probe HISTORY =
-      new Probe(
-          "notify:history",
-          INSTALLED
-              + "cat %1$s/settings > /dev/null && { [ ! -e %1$s/history ] || cat %1$s/history; }"
-                  .formatted(Watcher.HOME));
+  public static final Probe HISTORY = history("notify:history", "cat");
+
+  /** The number of events in {@link #LATEST}. */
+  public static final int LATEST_COUNT = 10;
+
+  /** The end of {@link #HISTORY}, short enough for every survey of {@code cairn serve}. */
+  public static final Probe LATEST = history("notify:latest", "tail -n " + LATEST_COUNT);
 
   private NotifyOperations() {}
+
+  private static Probe history(String name, String reader) {
+    return new Probe(
+        name,
+        INSTALLED
+            + "cat %1$s/settings > /dev/null && { [ ! -e %1$s/history ] || %2$s %1$s/history; }"
+                .formatted(Watcher.HOME, reader));
+  }
 
   /**
    * The result of a test message.

@@ -87,6 +87,10 @@ public final class Page {
             region("nodes", "", () -> NodesPanel.of(status, survey.time())),
             region("storage", "", () -> StoragePanel.of(status, context)),
             region("findings", "", () -> FindingsPanel.of(status)),
+            region(
+                "events",
+                "",
+                () -> survey.timeline().map(EventsPanel::of).orElse(EventsPanel.NONE)),
             region("plan", "", () -> PlanPanel.of(state.differences(), context)),
             whatIf(viewer.fault()),
             explanation(viewer.layer()))
