@@ -2,6 +2,15 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.engine.Engines;
+import io.cairn.engine.fact.Observed.NodeSurvey;
+import io.cairn.engine.fact.Probe;
+import io.cairn.graph.NodeName;
+import io.cairn.host.Host;
+import io.cairn.host.NodeLock;
+import io.cairn.host.SshHost;
+import io.cairn.survey.Deadlines;
+import io.cairn.survey.Surveyor;
 import io.cairn.web.Served;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -12,6 +21,9 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -58,6 +70,29 @@ class ServeTest {
     }
     assertThat(serve.get().out()).isEqualTo("http://" + address + "/#token=TOKEN\n");
     assertThat(desk.marks("node1")).isEmpty();
+  }
+
+  @Test
+  void aSurveyReportsKeepalivesWhileItsProbeWorks(@TempDir Path folder) throws Exception {
+    Path busy = Files.createFile(folder.resolve("busy"));
+    Probe slow = new Probe("slow", "while [ -e %s ]; do sleep 0.1; done".formatted(busy));
+    var cluster = DiagramSvgTest.cluster(Path.of("examples/erp.yaml"));
+    Surveyor surveyor = new Surveyor(new Engines(List.of()), Clock.systemUTC(), Deadlines.SHORT);
+    CountDownLatch keepalives = new CountDownLatch(4);
+    try (Host host =
+        new SshHost(
+            new NodeName("node1"),
+            () -> new Desk.Local(new ProcessBuilder("sh").start()),
+            new NodeLock.Reading())) {
+      FutureTask<NodeSurvey> survey =
+          new FutureTask<>(
+              () -> surveyor.survey(cluster, host, List.of(slow), keepalives::countDown));
+      Thread.ofPlatform().start(survey);
+      boolean isHeard = keepalives.await(60, TimeUnit.SECONDS);
+      Files.delete(busy);
+      assertThat(isHeard).isTrue();
+      assertThat(survey.get()).isInstanceOf(NodeSurvey.Answered.class);
+    }
   }
 
   @ParameterizedTest
