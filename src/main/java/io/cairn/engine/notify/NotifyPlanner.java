@@ -79,8 +79,10 @@ record NotifyPlanner(Cluster cluster, NodeName node, NodeFacts facts) {
     List<String> remove = new ArrayList<>(List.of("rm", "-rf", "--", Watcher.RUN + "/polled"));
     for (String channel : List.of("webhook", "mail")) {
       remove.add(Watcher.HOME + "/" + channel + ".error");
+      remove.add(Watcher.RUN + "/unsaved/" + channel + ".error");
       if (!NotifyRules.channels(receivers).contains(channel)) {
         remove.add(Watcher.HOME + "/spool/" + channel);
+        remove.add(Watcher.RUN + "/spool/" + channel);
       }
     }
     if (!receivers.hasSecretWebhook()) {

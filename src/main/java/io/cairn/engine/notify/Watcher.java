@@ -33,6 +33,7 @@ final class Watcher {
     String text =
         Stream.of(
                 part("messages.sh").withShell("home", HOME).withShell("run", RUN),
+                part("state.sh"),
                 part("alerts.sh").withShell("lock", Locks.NODE),
                 part("replicas.sh").withShell("lock", Locks.NODE),
                 part("storage.sh"),

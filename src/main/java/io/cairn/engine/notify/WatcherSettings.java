@@ -9,6 +9,7 @@ import io.cairn.graph.LayerName;
 import io.cairn.graph.Node;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.Notify;
+import io.cairn.graph.net.IpAddress;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,7 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node) {
                 + variable("mail", receivers.mail().orElse(""))
                 + variable("members", words(members.stream()))
                 + variable("witness", cluster.policy().witness().map(NodeName::text).orElse(""))
+                + variable("layers", words(on(Layer.class).map(layer -> layer.name().text())))
                 + variable("checks", String.join(" ", checks(members)))
                 + function("each_resource", on(Layer.Drbd.class).map(this::resource))
                 + function("each_pool", on(Layer.ThinPool.class).map(this::pool)))
@@ -74,12 +76,23 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node) {
         mode(resource),
         isFirst(resource) ? "first" : "second",
         peers.stream().map(NodeName::text).collect(Collectors.joining("/")),
-        words(peers.stream().map(cluster::node).flatMap(WatcherSettings::addresses).distinct()));
+        words(peers.stream().map(cluster::node).flatMap(this::addresses).distinct()));
   }
 
-  private static Stream<String> addresses(Node peer) {
+  /** The addresses that answer a ping only while the peer is up. */
+  private Stream<String> addresses(Node peer) {
     return Stream.concat(
-        Stream.of(peer.ssh().host()), peer.addresses().stream().map(Object::toString));
+        Stream.of(peer.ssh().host()).filter(this::isOneNode),
+        peer.address().stream().map(Object::toString));
+  }
+
+  /** False for a gateway or a tunnel that forwards SSH ports. */
+  private boolean isOneNode(String host) {
+    return !IpAddress.namesLoopback(host)
+        && cluster.nodes().values().stream()
+                .filter(each -> each.ssh().host().equalsIgnoreCase(host))
+                .count()
+            == 1;
   }
 
   private String mode(Layer.Drbd resource) {

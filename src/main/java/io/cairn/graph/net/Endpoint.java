@@ -107,13 +107,7 @@ public record Endpoint(
 
   /** Whether the URL names a loopback address. */
   public boolean isLoopback() {
-    return host.filter(
-            name ->
-                name.equalsIgnoreCase("localhost")
-                    || IpAddress.parse(name)
-                        .filter(address -> address.value().isLoopbackAddress())
-                        .isPresent())
-        .isPresent();
+    return host.filter(IpAddress::namesLoopback).isPresent();
   }
 
   /** The value of HTTP's Host header (RFC 9110, section 7.2); empty without a host. */

@@ -15,6 +15,12 @@ public record IpAddress(InetAddress value) {
     }
   }
 
+  /** Whether the host is {@code localhost} or a literal loopback address. */
+  public static boolean namesLoopback(String host) {
+    return host.equalsIgnoreCase("localhost")
+        || parse(host).filter(address -> address.value().isLoopbackAddress()).isPresent();
+  }
+
   public boolean isIpv4() {
     return value instanceof Inet4Address;
   }

@@ -6,7 +6,7 @@
 #   $run/closed-KEY     when its last recovery was reported
 #   $home/open/KEY      it was reported, and its recovery was not; this survives a reboot
 
-is_open() { [ -e "$home/open/$1" ]; }
+is_open() { load "open/$1"; [ -n "$saved" ]; }
 
 # Whether a Cairn command holds the node's lock.
 is_locked() { [ -e @lock@ ] && ! flock --shared --nonblock 7 7< @lock@; }
@@ -27,9 +27,9 @@ is_due() {
 
 # raise KEY EVENT SEVERITY SUBJECT TITLE MESSAGE COMMAND
 raise() {
-  raised=$home/open/$1
+  raised=open/$1
   shift
-  record "$@" && true > "$raised" && sync "$home/open"
+  record "$@" && save "$raised" yes
 }
 
 # is_over KEY: notes that the problem does not exist now; true if its recovery is due. That takes a minute without the
@@ -49,8 +49,8 @@ is_over() {
 # resolve KEY EVENT SUBJECT TITLE MESSAGE
 resolve() {
   record "$2" ok "$3" "$4" "$5" || return
-  rm -f "$home/open/$1" "$run/seen-$1"
-  sync "$home/open"
+  save "open/$1" ''
+  rm -f "$run/seen-$1"
   echo "$now" > "$run/closed-$1"
 }
 

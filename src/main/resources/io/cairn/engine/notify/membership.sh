@@ -22,9 +22,13 @@ END
 
 is_present() { case $present in *" $1 "*) ;; *) return 1 ;; esac; }
 
-# The first member reports for all.
+all_are_present() { for member in $members; do is_present "$member" || return 1; done; }
+
+# The first member reports for all. A missing member may be the one that lacks the vote.
 check_witness() {
-  if [ -z "$unvoted" ]; then
+  if [ -z "$unvoted" ] && is_open witness && ! all_are_present; then
+    note witness
+  elif [ -z "$unvoted" ]; then
     ! is_over witness || resolve witness witness-recovered "$witness" "the witness $witness votes again" \
       'The cluster survives the loss of a node again.'
   elif is_due witness 60; then
@@ -46,14 +50,14 @@ report_fencings() {
   fence_history=$(timeout 20 stonith_admin --history '*' --output-as=xml 2> /dev/null) || return 0
   own_fencings | while read -r target completed; do
     # the first start of the watcher, or the target's last fencing
-    known=$(cat "$home/fenced/$target" 2> /dev/null || cat "$home/since")
+    load "fenced/$target"
+    known=${saved:-$(cat "$home/since")}
     at=$(date --date="$completed" +%s) && [ "$at" -gt "$known" ] || continue
     note "fenced-$target"
     is_open "fenced-$target" || raise "fenced-$target" fenced critical "$target" "$target was fenced" \
       "Pacemaker fenced $target at $(date -u --date="@$at" '+%H:%M:%S UTC'). It fences a node that does not answer, or cannot stop a resource." \
       'cairn status' || continue
-    echo "$at" > "$home/fenced/$target"
-    sync "$home/fenced/$target" "$home/fenced"
+    save "fenced/$target" "$at"
   done
   echo "$ring" > "$run/ring"
 }

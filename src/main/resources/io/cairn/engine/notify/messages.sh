@@ -35,20 +35,39 @@ compose() {
   )
 }
 
-# enqueue CHANNEL TEXT: the names of the files sort in the order of the events, whatever the clock does.
+# Prints the paths of the channel's messages, the oldest first. Their numbers give the order, whatever the clock does.
+list_spool() {
+  for file in "$home/spool/$1"/[0-9]* "$run/spool/$1"/[0-9]*; do [ ! -e "$file" ] || echo "${file##*/} $file"; done |
+    sort | cut -d ' ' -f 2
+}
+
+# Sets $sent to the number of the channel's last delivered message, which cannot be removed from a read-only /var.
+read_sent() {
+  sent=1000000000
+  [ ! -s "$run/sent-$1" ] || read -r sent < "$run/sent-$1"
+}
+
+# enqueue CHANNEL TEXT: spools in /run while /var is full or read-only.
 enqueue() {
-  spool=$home/spool/$1 text=$2 number=1000000000
-  mkdir -p "$spool"
-  set -- "$spool"/[0-9]*
-  for newest; do [ ! -e "$newest" ] || number=${newest##*/}; done
-  printf '%s\n' "$text" > "$spool/new" && sync "$spool/new" && mv "$spool/new" "$spool/$((number + 1))" || return 1
+  newest=$(list_spool "$1" | tail -n 1)
+  read_sent "$1"
+  number=${newest##*/}
+  [ "${number:-0}" -gt "$sent" ] || number=$sent
+  write_message "$home/spool/$1" $((number + 1)) "$2" || write_message "$run/spool/$1" $((number + 1)) "$2"
+}
+
+# write_message DIRECTORY NUMBER TEXT
+write_message() {
+  spool=$1
+  mkdir -p "$spool" && printf '%s\n' "$3" > "$spool/new" && sync "$spool/new" && mv "$spool/new" "$spool/$2" || return 1
   sync "$spool"
-  [ $# -ge $spool_limit ] || return 0
+  set -- "$spool"/[0-9]*
+  [ $# -gt $spool_limit ] || return 0
   echo "<4>the spool is full: dropping the oldest message, $1"
   rm -f "$1"
 }
 
-# record EVENT SEVERITY SUBJECT TITLE MESSAGE [COMMAND]: fails if no channel could spool the message, as on a full disk.
+# record EVENT SEVERITY SUBJECT TITLE MESSAGE [COMMAND]: fails if no channel could spool the message.
 # An event of the severity "info" is only for the history.
 record() (
   flock 8
@@ -102,16 +121,21 @@ send_mail() {
 
 # deliver CHANNEL FILE: keeps the reason of a failure for 'cairn status'.
 deliver() {
-  if "send_$1" "$2"; then rm -f "$home/$1.error"; else printf '%s\n' "$error" > "$home/$1.error"; return 1; fi
+  if "send_$1" "$2"; then save "$1.error" ''; return 0; fi
+  save "$1.error" "$error"
+  return 1
 }
 
 # drain CHANNEL: delivers the oldest message first, and stops at a failure.
 drain() {
-  for file in "$home/spool/$1"/[0-9]*; do
+  read_sent "$1"
+  for file in $(list_spool "$1"); do
     [ -e "$file" ] || continue
-    deliver "$1" "$file" || { echo $((now + 60)) > "$run/retry-$1"; return; }
-    rm -f "$file"
-    sync "${file%/*}"
+    if [ "${file##*/}" -gt "$sent" ]; then
+      deliver "$1" "$file" || { echo $((now + 60)) > "$run/retry-$1"; return; }
+      echo "${file##*/}" > "$run/sent-$1"
+    fi
+    ! rm -f "$file" 2> /dev/null || sync "${file%/*}"
   done
 }
 

@@ -11,7 +11,12 @@ fi
 [ ! -s @home@/webhook ] || { read -r set_at < @home@/webhook; echo "secret $set_at"; }
 [ ! -x /usr/sbin/sendmail ] && [ ! -x /usr/local/sbin/sendmail ] || echo 'sendmail yes'
 for channel in webhook mail; do
-  set -- @home@/spool/$channel/[0-9]*
-  [ ! -e "$1" ] || echo "waiting:$channel $#"
-  [ ! -s @home@/$channel.error ] || echo "error:$channel $(tr -d '\002' < @home@/$channel.error)"
+  sent=0 waiting=0 error=@run@/unsaved/$channel.error
+  [ ! -s @run@/sent-$channel ] || read -r sent < @run@/sent-$channel
+  for file in @home@/spool/$channel/[0-9]* @run@/spool/$channel/[0-9]*; do
+    [ ! -e "$file" ] || [ "${file##*/}" -le "$sent" ] || waiting=$((waiting + 1))
+  done
+  [ $waiting = 0 ] || echo "waiting:$channel $waiting"
+  [ -e "$error" ] || error=@home@/$channel.error
+  ! grep -q -s . "$error" || echo "error:$channel $(tr -d '\002' < "$error")"
 done

@@ -50,13 +50,12 @@ read_operation() {
 
 # The new primary reports a takeover. A promotion on the node that was active last, as after a reboot, is none.
 check_role() {
+  # the target of a live migration is primary before it is known which node keeps the VM (migrate.sh)
+  [ ! -e "/run/cairn/migration/$resource/incoming" ] || return 0
   case $state in *' ro:Primary/'*) active=here ;; *' ro:Secondary/Primary '*) active=peer ;; *) return 0 ;; esac
-  before=''
-  [ ! -s "$home/active/$resource" ] || read -r before < "$home/active/$resource"
-  [ "$before" != $active ] || return 0
-  [ "$before$active" != peerhere ] || report_takeover || return
-  echo $active > "$home/active/$resource"
-  sync "$home/active/$resource" "$home/active"
+  load "active/$resource"
+  [ "$saved$active" != peerhere ] || report_takeover || return
+  save "active/$resource" $active
 }
 
 report_takeover() {
@@ -76,7 +75,7 @@ report_takeover() {
 # Without Pacemaker only an operator moves a resource.
 is_planned() {
   [ "$mode" = automatic ] || return 0
-  case $operation in '' | 'cairn drill '* | 'cairn verify '* | 'cairn backup '* | 'cairn notify '*) return 1 ;; esac
+  case ${operation#cairn } in move\ * | maintain\ * | upgrade\ * | rejoin\ * | failover\ * | resolve\ *) ;; *) return 1 ;; esac
 }
 
 peer_answers() {
@@ -86,19 +85,38 @@ peer_answers() {
   return 1
 }
 
+# Pacemaker removes the holder mark when it stops the resource, also for a shutdown (stack.sh).
+was_active_last() {
+  load "active/$resource"
+  is_primary || [ -e "/var/lib/cairn/holder/$resource" ] || [ "$saved" = here ]
+}
+
+# The peer is connected, but does not catch up: the link is congested with 'on-congestion pull-ahead', or the resync is
+# paused. That is normal for a while, so its time is counted apart from that of a lost connection.
+check_lag() {
+  ! is_open "$key" || { note "$key"; return; }
+  is_due "lag-$resource" 1800 || return 0
+  note "$key"
+  raise "$key" replica-lost critical "$resource" "the replica of $resource on $peer is not catching up" \
+    "The link has been congested, or the resync paused, for 30 minutes. Only $self has the current data." 'cairn status'
+}
+
 # The node that is active, or was active last, reports a lost connection. The standby reports only a peer that is gone.
 check_connection() {
   key=replica-$resource
   case $state in
     cs:Connected\ *' ds:UpToDate/UpToDate '* | cs:Verify?\ *' ds:UpToDate/UpToDate '*)
+      is_over "lag-$resource" # only resets the count: this key is never raised
       ! is_over "$key" || resolve "$key" replica-recovered "$resource" "$resource is replicated again" \
         "The replicas on $self and $peer are connected and up to date."
       return ;;
+    # the peer is Behind or PausedSyncT, and leaves the report to this node
+    cs:Ahead\ * | cs:PausedSyncS\ *) check_lag; return ;;
   esac
   ! is_connected || return 0
   # a split brain explains the lost connection
   ! is_open "split-$resource" || { note "$key"; return; }
-  if is_primary || [ -e "/var/lib/cairn/holder/$resource" ]; then
+  if was_active_last; then
     is_due "$key" 60 || return 0
     case $state in
       # the flags follow the protocol letter (DRBD User's Guide 8.4, "Status information in /proc/drbd")
@@ -130,16 +148,30 @@ check_disk() {
   esac
 }
 
+# Pacemaker may start a resource on neither node, as after failures on both. The first node reports for both.
+check_stopped() {
+  key=stopped-$resource
+  case $state in
+    *' ro:Secondary/Secondary '*)
+      ! is_due "$key" 600 || raise "$key" resource-stopped critical "$resource" "$resource is active on neither $self nor $peer" \
+        'The replicas are connected, but both have been secondary for ten minutes. The layers over them are down.' 'cairn status' ;;
+    *' ro:Primary/'* | *' ro:Secondary/Primary '*)
+      ! is_over "$key" || resolve "$key" resource-started "$resource" "$resource is active again" 'One of its nodes is primary.' ;;
+  esac
+}
+
 check_resource() {
   select_resource "$@" || return 0
   # a stacked resource is up on one node of its pair, which reports for both
   if [ "$mode$rank" = stackedfirst ]; then
     case $state in *' ro:'*) ;; *)
-      for file in "$home/active/$resource" "$home/open/replica-$resource"; do [ ! -e "$file" ] || rm -f "$file"; done
+      save "active/$resource" ''
+      save "open/replica-$resource" ''
       return ;;
     esac
   fi
   [ "$mode" = dual ] || check_role
+  [ "$mode$rank" != automaticfirst ] || check_stopped
   check_connection
   check_disk
 }
@@ -152,6 +184,9 @@ peer_is_standalone() {
   # shellcheck disable=SC2016
   timeout 5 bash -c ': < "/dev/tcp/$1/$2"' bash "${end%:*}" "${end##*:}" 2>&1 | grep -q 'Connection refused'
 }
+
+# An interrupted live migration resolves its own split brain before its unit ends (migrate.sh, settle).
+is_migrating() { timeout 20 systemctl list-units --plain --no-legend 'cairn-migration-*' | grep -q .; }
 
 # DRBD's split-brain handler writes to the journal, which is read only while the resource is StandAlone.
 check_split_brain() {
@@ -169,6 +204,7 @@ check_split_brain() {
   [ ! -s "$run/connected-$resource" ] || read -r connected < "$run/connected-$resource"
   timeout 20 journalctl --boot --identifier=cairn-drbd --since="-$((now - connected))s" --output=cat --quiet |
     grep -q -x -F "split brain of $resource" || return 0
+  ! is_migrating || return 0
   [ "$rank" = first ] || ! peer_is_standalone || return 0
   note "$key"
   raise "$key" split-brain critical "$resource" "split brain of $resource" \

@@ -13,13 +13,19 @@ check_arrays() {
     done
     case $array in *[!A-Za-z0-9_.-]*) array=${md%/md}; array=${array##*/} ;; esac
     key=array-$array
-    if [ "$missing" = 0 ]; then
+    # a spare takes the place of a failed member, which stays listed as faulty until it is removed
+    faulty=0
+    for member in "$md"/dev-*/state; do
+      { read -r flags < "$member"; } 2> /dev/null || continue
+      case $flags in *faulty*) faulty=$((faulty + 1)) ;; esac
+    done
+    if [ "$missing" = 0 ] && [ $faulty = 0 ]; then
       ! is_over "$key" || resolve "$key" disk-recovered "$array" "the RAID array $array on $self is complete again" \
         'All members are in sync.'
     # a new RAID 5 is built as a degraded array with a spare (mdadm(8), "Create mode"); a reshape adds members
-    elif [ "$action" != recover ] && [ "$action" != reshape ] && is_due "$key" 30; then
+    elif { [ $faulty != 0 ] || { [ "$action" != recover ] && [ "$action" != reshape ]; }; } && is_due "$key" 30; then
       raise "$key" disk-lost critical "$array" "the RAID array $array on $self has lost a disk" \
-        "Members that are missing or have failed: $missing." 'cairn status'
+        "Members that are missing or have failed: $((missing > faulty ? missing : faulty))." 'cairn status'
     fi
   done
 }
@@ -41,19 +47,20 @@ check_pool() {
     note "pool-$pool"
     ! is_due "full-$pool" 30 || raise "full-$pool" pool-full critical "$pool" "the thin pool $pool on $self is full or has failed" \
       "$usage Writes to its volumes fail." 'cairn status'
-  elif [ "$percent" -ge "$limit" ]; then
+    return
+  fi
+  # one recovery for both alerts; a pool that is still above its limit gets a new warning
+  ! is_over "full-$pool" || { resolve_pool "full-$pool" && save "open/pool-$pool" ''; }
+  if [ "$percent" -ge "$limit" ]; then
     ! is_due "pool-$pool" 30 || is_open "full-$pool" ||
       raise "pool-$pool" pool-filling warning "$pool" "the thin pool $pool on $self is $percent % full" \
         "$usage When it is full, writes to all its volumes fail." "cairn grow $pool +1G"
-  elif [ "$percent" -lt $((limit - 5)) ]; then
-    # one recovery for both alerts
-    for key in "full-$pool" "pool-$pool"; do
-      is_over "$key" && resolve "$key" pool-recovered "$pool" "the thin pool $pool on $self has free space again" "$usage" &&
-        rm -f "$home/open/pool-$pool"
-      ! is_open "$key" || break
-    done
+  elif [ "$percent" -lt $((limit - 5)) ] && ! is_open "full-$pool" && is_over "pool-$pool"; then
+    resolve_pool "pool-$pool"
   fi
 }
+
+resolve_pool() { resolve "$1" pool-recovered "$pool" "the thin pool $pool on $self has free space again" "$usage"; }
 
 # dmsetup takes no LVM lock, and with --noflush the pool does not commit its metadata (dmsetup(8), "status").
 check_pools() {
@@ -66,17 +73,15 @@ check_pools() {
 # backup.sh keeps LAYER.error until the next success. A failed backup is retried within half an hour, so an older file
 # is left from the time when the layer was active here.
 check_backups() {
-  for file in /var/lib/cairn/backup/*.error; do
-    [ -s "$file" ] || continue
-    layer=${file##*/}; layer=${layer%.error}
-    is_due "backup-$layer" 0 && [ -n "$(find "$file" -mmin -60)" ] &&
-      raise "backup-$layer" backup-failed warning "$layer" "the backup of $layer failed on $self" \
-        "$(head -c 400 "$file")" "cairn backup run $layer"
-  done
-  for file in "$home"/open/backup-*; do
-    layer=${file#"$home"/open/backup-}
-    [ -e "$file" ] && [ ! -e "/var/lib/cairn/backup/$layer.error" ] && is_over "backup-$layer" &&
+  for layer in $layers; do
+    file=/var/lib/cairn/backup/$layer.error
+    if [ -s "$file" ]; then
+      is_due "backup-$layer" 0 && [ -n "$(find "$file" -mmin -60)" ] &&
+        raise "backup-$layer" backup-failed warning "$layer" "the backup of $layer failed on $self" \
+          "$(head -c 400 "$file")" "cairn backup run $layer"
+    elif [ ! -e "$file" ] && is_over "backup-$layer"; then
       resolve "backup-$layer" backup-recovered "$layer" "the backups of $layer work again" 'The last backup is complete.'
+    fi
   done
 }
 

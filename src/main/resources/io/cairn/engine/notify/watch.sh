@@ -8,21 +8,27 @@ poll_seconds=5 check_seconds=30 next_check=0 last_holder='' was_locked='' minors
 # other checks. It is not started again while it runs.
 in_background() {
   eval "job=\${job_$1-}"
-  if [ -n "$job" ]; then
-    ! kill -0 "$job" 2> /dev/null || return 0
-    wait "$job"
-  fi
+  [ -z "$job" ] || return 0
   job=$1
   shift
   (step=$check_seconds; "$@") &
   eval "job_$job=\$!"
 }
 
+# Runs in every poll, because the ID of a finished job may be given to another process.
+clear_finished_jobs() {
+  for name in $checks write_back webhook mail; do
+    eval "job=\${job_$name-}"
+    [ -z "$job" ] || kill -0 "$job" 2> /dev/null || { wait "$job"; eval "job_$name=''"; }
+  done
+}
+
 drain_if_due() {
-  for file in "$home/spool/$1"/[0-9]*; do
+  for file in "$home/spool/$1"/[0-9]* "$run/spool/$1"/[0-9]*; do
+    [ -e "$file" ] || continue
     retry=0
     [ ! -s "$run/retry-$1" ] || read -r retry < "$run/retry-$1"
-    [ ! -e "$file" ] || [ "$now" -lt "$retry" ] || in_background "$1" drain "$1"
+    [ "$now" -lt "$retry" ] || in_background "$1" drain "$1"
     return 0
   done
 }
@@ -36,16 +42,18 @@ poll() {
   # after the states, so that the command that caused them is known
   read_operation
   each_resource check_resource
+  clear_finished_jobs
   if [ "$now" -ge "$next_check" ]; then
     next_check=$((now + check_seconds))
     for check in $checks; do in_background "$check" "check_$check"; done
+    in_background write_back write_back
   fi
   for channel in ${webhook:+webhook} ${mail:+mail}; do drain_if_due "$channel"; done
 }
 
 # the restore test needs access to its own directory beside this one
 (umask 022; mkdir -p "${run%/*}")
-mkdir -p "$run" "$home/open" "$home/active" "$home/fenced"
+for name in open active fenced; do mkdir -p "$run/unsaved/$name" "$home/$name"; done
 [ -s "$home/since" ] || date +%s > "$home/since"
 case ${1-} in
   watch) while :; do poll; sleep $poll_seconds; done ;;

@@ -96,15 +96,67 @@ class DeliveryTest {
   }
 
   @Test
-  void anAlertThatAFullDiskCannotSpoolIsRaisedLater() throws IOException {
+  void aFullDiskDelaysNoAlertAndTheStateIsSavedLater() throws IOException {
+    String output =
+        run(
+            "{ webhook: URL }",
+            """
+            standby; pass 5; cp -a . /tmp/copy; mount -t tmpfs -o size=64k full "$PWD" 2> /dev/null; cd "$PWD"; cp -a /tmp/copy/. .
+            cat /dev/urandom > filler 2> /dev/null
+            alone Primary; pass 90 > /dev/null 2>&1; cat active/r0
+            rm filler; pass 30; cat active/r0; ls open
+            """);
+    assertThat(output).isEqualTo("peer\nhere\nreplica-r0\n");
+    assertThat(receiver.all("event")).containsExactly("failover");
+  }
+
+  @Test
+  void aReadOnlyDiskNeitherLosesNorRepeatsMessages() throws IOException {
+    receiver.refuse(503, 502);
+    String output =
+        run(
+            "{ webhook: URL }",
+            """
+            status() {
+              unit() { :; }
+              %s
+            }
+            alone Primary; pass 70 > /dev/null
+            { mount --bind "$PWD" "$PWD"; mount -o remount,bind,ro "$PWD" "$PWD"; } 2> /dev/null
+            { active; pass 60; status | grep :webhook >&3; pass 60; } 3>&1 > /dev/null 2>&1
+            { drbd Connected Primary/Secondary Diskless/UpToDate; pass 90; } > /dev/null 2>&1
+            status | grep :webhook
+            """
+                .formatted(NotifyFacts.probe().script()));
+    assertThat(output)
+        .isEqualTo("waiting:webhook 2\nerror:webhook the receiver answers with HTTP status 502\n");
+    assertThat(receiver.all("event"))
+        .containsExactly("replica-lost", "replica-recovered", "disk-lost");
+  }
+
+  @Test
+  void anAlertThatCannotBeSpooledAnywhereIsRaisedLater() throws IOException {
     run(
         "{ webhook: URL }",
         """
-        mkdir spool; mount -t tmpfs -o size=4k full spool 2> /dev/null; head -c 4096 /dev/zero > spool/filler
-        alone Primary; pass 90; [ ! -e history ] || exit
-        rm spool/filler; pass 30
-        """);
+            mkdir spool; mount -t tmpfs -o size=4k full spool 2> /dev/null; head -c 4096 /dev/zero > spool/filler
+            mkdir -p /run/cairn/notify/spool; mount --bind spool /run/cairn/notify/spool 2> /dev/null
+            alone Primary; pass 90; [ ! -e history ] || exit
+            rm spool/filler; pass 30
+            """);
     assertThat(receiver.all("event")).containsExactly("replica-lost");
+  }
+
+  @Test
+  void aReusedProcessIdDoesNotStopDelivery() throws IOException {
+    run(
+        "{ webhook: URL }",
+        """
+            record failover critical r0 title first; pass 10
+            kill() { :; } # from now on every process ID is in use
+            record failover critical r0 title second; pass 5
+            """);
+    assertThat(receiver.all("message")).containsExactly("first", "second");
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.NodeName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NotifyEngineTest {
@@ -53,6 +54,7 @@ class NotifyEngineTest {
             mail=root
             members='db1 db2'
             witness=arbiter
+            layers='vg-0 pool vol r0 data'
             checks='arrays split_brains pools backups membership'
             each_resource() {
               "$1" r0 automatic second db1 '10.1.0.5 10.0.254.1'
@@ -63,6 +65,26 @@ class NotifyEngineTest {
               :
             }
             """);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "gateway:2201, gateway:2202",
+    "192.0.2.1:2201, 192.0.2.1:2202",
+    "localhost:2201, 10.1.0.6",
+    "127.0.0.1:2201, 10.1.0.6",
+    "[::1]:2201, 10.1.0.6"
+  })
+  void aSharedOrLoopbackSshHostIsNotPinged(String peer, String own) {
+    String file =
+        WatchedNode.MANUAL.replace("root@10.1.0.5", "'root@" + peer + "'").replace("10.1.0.6", own);
+    Cluster cluster = Stack.file(file).context().cluster();
+
+    assertThat(
+            new WatcherSettings(cluster, cluster.notifications().orElseThrow(), new NodeName("db2"))
+                .file()
+                .text())
+        .contains("r0 manual second db1 10.0.254.1\n");
   }
 
   @ParameterizedTest

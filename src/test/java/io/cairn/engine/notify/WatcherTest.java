@@ -299,6 +299,25 @@ class WatcherTest {
   }
 
   @Test
+  void aFailedDiskIsReportedAlthoughASpareReplacesIt() throws IOException {
+    assertThat(
+            run(
+                MANUAL,
+                "db1",
+                """
+            md=/sys/block/md0/md; mkdir -p $md/dev-sda $md/dev-sdb; echo in_sync > $md/dev-sda/state
+            echo 1 > $md/degraded; echo recover > $md/sync_action; echo faulty,write_error > $md/dev-sdb/state; pass 60
+            echo 0 > $md/degraded; echo idle > $md/sync_action; pass 120
+            rm -r $md/dev-sdb; pass 60
+            """))
+        .isEqualTo(
+            """
+            30 critical disk-lost: the RAID array md0 on db1 has lost a disk [cairn status]
+            210 ok disk-recovered: the RAID array md0 on db1 is complete again []
+            """);
+  }
+
+  @Test
   void aPoolIsReportedWhenItFillsAndWhenItIsFull() throws IOException {
     assertThat(
             run(
@@ -318,6 +337,27 @@ class WatcherTest {
             120 warning pool-filling: the thin pool pool on db1 is 91 % full [cairn grow pool +1G]
             330 critical pool-full: the thin pool pool on db1 is full or has failed [cairn status]
             420 ok pool-recovered: the thin pool pool on db1 has free space again []
+            """);
+  }
+
+  @Test
+  void aPoolThatWasGrownALittleIsReportedWhenItIsFullAgain() throws IOException {
+    assertThat(
+            run(
+                MANUAL,
+                "db1",
+                """
+            usage() { tool dmsetup "vg--0-pool-tpool: 0 204800 thin-pool 1 20/2048 $1/1000 - $2 discard_passdown"; }
+            usage 1000 out_of_data_space; pass 60
+            usage 990 rw; pass 120
+            usage 1000 out_of_data_space; pass 60
+            """))
+        .isEqualTo(
+            """
+            30 critical pool-full: the thin pool pool on db1 is full or has failed [cairn status]
+            90 ok pool-recovered: the thin pool pool on db1 has free space again []
+            90 warning pool-filling: the thin pool pool on db1 is 99 % full [cairn grow pool +1G]
+            210 critical pool-full: the thin pool pool on db1 is full or has failed [cairn status]
             """);
   }
 
@@ -347,6 +387,12 @@ class WatcherTest {
   }
 
   @Test
+  void aRefusedAccessKeyIsNoFailedBackup() throws IOException {
+    assertThat(run(MANUAL, "db1", "echo denied > /var/lib/cairn/backup/bucket.error; pass 40"))
+        .isEmpty();
+  }
+
+  @Test
   void theFirstMemberReportsALostWitness() throws IOException {
     assertThat(
             run(
@@ -360,6 +406,24 @@ class WatcherTest {
             """
             60 warning witness-lost: the witness arbiter is lost [cairn status]
             150 ok witness-recovered: the witness arbiter votes again []
+            """);
+  }
+
+  @Test
+  void theWitnessDoesNotRecoverWhenTheNodeWithoutItsVoteDies() throws IOException {
+    assertThat(
+            run(
+                AUTOMATIC,
+                "db1",
+                """
+            members 5 'A,V,NMW db1 (local)' 'A,NV,NMW db2'; pass 90
+            members 9 'A,V,NMW db1 (local)'; pass 120
+            members 13 'A,V,NMW db1 (local)' 'A,V,NMW db2'; pass 60
+            """))
+        .isEqualTo(
+            """
+            60 warning witness-lost: the witness arbiter is lost [cairn status]
+            240 ok witness-recovered: the witness arbiter votes again []
             """);
   }
 

@@ -1,0 +1,164 @@
+package io.cairn.engine.notify;
+
+import static io.cairn.engine.notify.WatchedNode.AUTOMATIC;
+import static io.cairn.engine.notify.WatchedNode.MANUAL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The events of resources that migrate, fall behind, or run on neither node. */
+@Timeout(120)
+class ResourceAlertsTest {
+  private final Path directory;
+
+  ResourceAlertsTest(@TempDir Path directory) {
+    this.directory = directory;
+  }
+
+  private String run(String file, String node, String scenario) throws IOException {
+    return new WatchedNode(directory, file, node).run(scenario);
+  }
+
+  @Test
+  void theLastActiveNodeReportsALostLinkAfterACleanShutdown() throws IOException {
+    assertThat(
+            run(
+                AUTOMATIC,
+                "db1",
+                """
+            tool ping ''; active; pass 10
+            boot 280; alone Secondary; pass 70
+            """))
+        .isEqualTo(
+            """
+            60 critical replica-lost: r0 has lost its replica on db2 [cairn status]
+            """);
+  }
+
+  @Test
+  void theFirstNodeReportsAResourceThatPacemakerStartsNowhere() throws IOException {
+    assertThat(
+            run(
+                AUTOMATIC,
+                "db1",
+                """
+            drbd Connected Secondary/Secondary UpToDate/UpToDate; pass 620
+            standby; pass 70
+            """))
+        .isEqualTo(
+            """
+            600 critical resource-stopped: r0 is active on neither db1 nor db2 [cairn status]
+            675 ok resource-started: r0 is active again []
+            """);
+  }
+
+  @Test
+  void neitherTheSecondNodeNorManualFailoverReportsAStoppedResource() throws IOException {
+    String scenario = "drbd Connected Secondary/Secondary UpToDate/UpToDate; pass 610";
+
+    assertThat(run(AUTOMATIC, "db2", scenario) + run(MANUAL, "db1", scenario)).isEmpty();
+  }
+
+  @Test
+  void aLiveMigrationIsAMoveOnceItHasEnded() throws IOException {
+    assertThat(
+            run(
+                AUTOMATIC,
+                "db2",
+                """
+            standby; pass 10
+            cairn_begins 'cairn move r0 db2'; mkdir -p /run/cairn/migration/r0; touch /run/cairn/migration/r0/incoming
+            drbd Connected Primary/Primary UpToDate/UpToDate; pass 20
+            active; rm /run/cairn/migration/r0/incoming; cairn_ends; pass 10
+            """))
+        .isEqualTo(
+            """
+            30 info move: r0 was moved from db1 to db2 []
+            """);
+  }
+
+  @Test
+  void aCrashOfTheSourceOfALiveMigrationIsAFailover() throws IOException {
+    assertThat(
+            run(
+                AUTOMATIC,
+                "db2",
+                """
+            standby; pass 10
+            cairn_begins 'cairn move r0 db2'; mkdir -p /run/cairn/migration/r0; touch /run/cairn/migration/r0/incoming
+            drbd Connected Primary/Primary UpToDate/UpToDate; pass 10
+            alone Primary; pass 10
+            alone Secondary; rm /run/cairn/migration/r0/incoming; cairn_ends; pass 20
+            alone Primary; pass 10
+            """))
+        .isEqualTo(
+            """
+            50 critical failover: r0 failed over from db1 to db2 [cairn status]
+            """);
+  }
+
+  @Test
+  void aSplitBrainIsReportedOnlyIfItOutlastsTheMigration() throws IOException {
+    assertThat(
+            run(
+                MANUAL,
+                "db1",
+                """
+            tool journalctl 'split brain of r0'; tool systemctl 'cairn-migration-r0.service loaded deactivating stop-post'
+            drbd StandAlone Primary/Unknown UpToDate/DUnknown; pass 30
+            active; pass 90
+            drbd StandAlone Primary/Unknown UpToDate/DUnknown; pass 30
+            tool systemctl ''; pass 10
+            """))
+        .isEqualTo(
+            """
+            150 critical split-brain: split brain of r0 [cairn resolve r0]
+            """);
+  }
+
+  @Test
+  void aPeerThatStaysBehindForHalfAnHourIsALostReplica() throws IOException {
+    assertThat(
+            run(
+                MANUAL,
+                "db1",
+                """
+            drbd Ahead Primary/Secondary UpToDate/Outdated; pass 100
+            active; pass 70
+            drbd Ahead Primary/Secondary UpToDate/Outdated; pass 900
+            drbd SyncSource Primary/Secondary UpToDate/Inconsistent; pass 100
+            drbd PausedSyncS Primary/Secondary UpToDate/Inconsistent; pass 930
+            active; pass 70
+            """))
+        .isEqualTo(
+            """
+            2070 critical replica-lost: the replica of r0 on db2 is not catching up [cairn status]
+            2155 ok replica-recovered: r0 is replicated again []
+            """);
+  }
+
+  @Test
+  void onlyACommandThatMovesResourcesMakesAMovePlanned() throws IOException {
+    assertThat(
+            run(
+                AUTOMATIC,
+                "db2",
+                """
+            for command in apply 'grow data +1G' 'snapshot data' 'upgrade db1' 'rejoin db2'; do
+              standby; pass 5; cairn_begins "cairn $command"; active; pass 5; cairn_ends
+            done
+            """))
+        .isEqualTo(
+            """
+            5 warning failover: r0 failed over from db1 to db2 [cairn status]
+            15 warning failover: r0 failed over from db1 to db2 [cairn status]
+            25 warning failover: r0 failed over from db1 to db2 [cairn status]
+            35 info move: r0 was moved from db1 to db2 []
+            45 info move: r0 was moved from db1 to db2 []
+            """);
+  }
+}
