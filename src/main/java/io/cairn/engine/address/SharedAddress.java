@@ -150,8 +150,8 @@ record SharedAddress(Layer.Address layer, Context context) {
   // keepalived.conf(5). If the check fails everywhere, one node still holds the address, since the
   // check may be wrong. Peers use unicast, because many networks carry no multicast. The address
   // fails back to a recovered service only after "rise" good checks. Not preempt_delay: it also
-  // delays the takeover from a node whose check fails (keepalived 2.2.7, vrrp_state_backup). Not /bin/sh:
-  // keepalived 2.3.3 takes that link for an insecure script, and silently runs without the check.
+  // delays the takeover from a node whose check fails (keepalived 2.2.7, vrrp_state_backup).
+  // Version 2.3.3 rejects the link /bin/sh as an insecure script, and runs without the check.
   private String configuration(NodeName node) {
     Network network = cluster().network(layer.network());
     return """
