@@ -22,11 +22,12 @@ import org.junit.jupiter.api.Timeout;
  * needs, so it can be repeated by itself.
  */
 @Tag("lab")
-@Tag("services")
+@Tag("recipes")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class ServiceFilesLabTest {
   private static final Path FILE = Path.of("target/files-lab/ha.yaml").toAbsolutePath();
+  private static final Recipe RECIPE = new Recipe("postgresql");
   private static final String SECRET = "correct-horse";
 
   /** The unit "worker" is Type=simple, without "ready". */
@@ -211,20 +212,13 @@ class ServiceFilesLabTest {
                 "content: \"listen_addresses = '*'\\nmax_connections = " + connections + "\"")
             .replace(
                 "\nfailover: automatic",
-                ofRecipe("```yaml\n", "      /etc/postgresql-common") + LAYERS));
+                RECIPE.block("```yaml\n", "      /etc/postgresql-common") + LAYERS));
     Files.writeString(
-        beside("roles.sql"), ofRecipe("```sql\n", "").replace("'PASSWORD'", "'" + SECRET + "'"));
+        beside("roles.sql"),
+        RECIPE.block("```sql\n", "").replace("'PASSWORD'", "'" + SECRET + "'"));
     Files.writeString(beside("token.conf"), "set $token " + SECRET + ";");
     Files.writeString(beside("worker.sh"), WORKER);
     site("return 200 \"" + page + " $hostname $token\\n\";");
-  }
-
-  /** The recipe's code block with that fence and that beginning. */
-  private static String ofRecipe(String fence, String beginning) throws IOException {
-    String recipe = Files.readString(Path.of("docs/recipes/postgresql.md"));
-    assertThat(recipe).contains(fence + beginning);
-    int start = recipe.indexOf(fence + beginning) + fence.length();
-    return recipe.substring(start, recipe.indexOf("```", start));
   }
 
   /** As an editor on Windows saves it. */
