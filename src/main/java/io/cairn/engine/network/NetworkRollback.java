@@ -77,6 +77,8 @@ final class NetworkRollback {
         """
         [Unit]
         Description=Wait for the confirmation of a network change
+        # restarted after each part of a change: a fast node would exceed five starts in ten seconds
+        StartLimitIntervalSec=0
 
         [Timer]
         OnActiveSec=%d
