@@ -9,6 +9,8 @@ import io.cairn.engine.Engine;
 import io.cairn.engine.Engines;
 import io.cairn.engine.backup.BackupEngine;
 import io.cairn.engine.fact.Probe;
+import io.cairn.engine.step.Command;
+import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.NodeName;
@@ -56,7 +58,9 @@ class ClusterFileCopyTest {
     Desk.Said said = Desk.Said.of(means, "grow", "pool", "8172M", "--yes", "-f", file.toString());
 
     assertThat(said.exit()).as("%s", said).isZero();
-    assertThat(scripts.getLast()).contains(KEPT, Files.readString(file));
+    String copy = ManagedFile.HEADER + "\n" + Files.readString(file);
+    assertThat(scripts.getLast())
+        .contains(Command.put(ManagedFile.verbatim(KEPT, copy).withMode("0600")).toShell());
   }
 
   /** The recorded node is not prepared for backups, so nothing is planned for them. */
