@@ -3,6 +3,6 @@
 while [ "$(systemctl show --property=ActiveState --value -- @unit@)" = active ]; do
   left=$(LC_ALL=C timeout 10 virsh --quiet --connect=qemu:///system domjobinfo -- @name@ 2> /dev/null | sed -n 's/^Memory remaining: *//p')
   [ -z "$left" ] || progress "$left of memory left to copy"
-  sleep 1
+  sleep 3
 done
 [ -e @resumed@ ] || { journalctl --unit=@unit@ --since="$begun" --no-pager --lines=15 --output=cat >&2; exit 1; }
