@@ -95,7 +95,7 @@ class CloudFailuresLabTest {
     String other =
         bed.shell(
                 client
-                    + "--os-compute-api-version 2.37 server create --image debian-13 --flavor m1.small --no-network -f value -c id web1 2> /dev/null")
+                    + "--os-compute-api-version 2.37 server create --image debian-13 --flavor m1.small --nic none -f value -c id web1 2> /dev/null")
             .text()
             .strip();
     untilItSays("NODE-01", program, "apply", "--yes");
