@@ -1,7 +1,6 @@
 package io.cairn.graph;
 
 import io.cairn.graph.net.Endpoint;
-import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
 import io.cairn.graph.unit.Plural;
 import io.cairn.graph.unit.Size;
@@ -268,15 +267,6 @@ public sealed interface Layer {
       return "drbd";
     }
   }
-
-  /**
-   * The two nodes that form one end of a stacked resource, which runs on the primary of their lower
-   * resource (User's Guide 8.4, "Three-node replication via stacking").
-   *
-   * @param lower the lower resource
-   * @param address the floating IP at which the third node reaches that primary
-   */
-  record NearPair(LayerName lower, IpAddress address) {}
 
   /**
    * A local file system, mounted where the layer below is active.

@@ -5,6 +5,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.DrbdOptions;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
+import io.cairn.graph.NearPair;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.net.IpAddress;
 import java.util.ArrayList;
@@ -79,7 +80,7 @@ public final class StackedResourceExpansion {
         declared.source(),
         declared.network(),
         declared.options(),
-        Optional.of(new Layer.NearPair(lower.name(), address)));
+        Optional.of(new NearPair(lower.name(), address)));
   }
 
   private static Layer.Drbd lower(Layer.Drbd declared, List<NodeName> pair) {
@@ -115,6 +116,6 @@ public final class StackedResourceExpansion {
         declared.source(),
         declared.network(),
         declared.options(),
-        Optional.of(new Layer.NearPair(lower, address)));
+        Optional.of(new NearPair(lower, address)));
   }
 }

@@ -11,6 +11,7 @@ import io.cairn.engine.drbd.state.ResourceFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Manual;
+import io.cairn.graph.NearPair;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.net.IpAddress;
 import java.util.LinkedHashMap;
@@ -85,7 +86,7 @@ record ChangedPeers(Layer.Drbd resource, Context context) {
   private boolean is(ResourceFile.End end, NodeName node, boolean isOfPair) {
     Optional<IpAddress> address =
         isOfPair
-            ? resource.pair().map(Layer.NearPair::address)
+            ? resource.pair().map(NearPair::address)
             : new ReplicationLink(context.cluster(), resource).address(node);
     return end.host().equals(node.text()) || (address.isPresent() && end.address().equals(address));
   }

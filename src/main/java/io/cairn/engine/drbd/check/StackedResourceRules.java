@@ -14,6 +14,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.Manual;
+import io.cairn.graph.NearPair;
 import io.cairn.graph.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -68,8 +69,7 @@ final class StackedResourceRules {
         .findFirst();
   }
 
-  private static Optional<Finding> builtWithout(
-      Layer.Drbd upper, Layer.NearPair pair, Context context) {
+  private static Optional<Finding> builtWithout(Layer.Drbd upper, NearPair pair, Context context) {
     List<NodeName> pairNodes = context.cluster().nodesOf(context.cluster().layer(pair.lower()));
     List<String> without =
         context.cluster().nodesOf(upper).stream()
@@ -95,7 +95,7 @@ final class StackedResourceRules {
   }
 
   /** The declarations that add a third node to the existing resource. */
-  private static String lines(Layer.Drbd upper, Layer.NearPair pair, Cluster cluster) {
+  private static String lines(Layer.Drbd upper, NearPair pair, Cluster cluster) {
     Layer lower = cluster.layer(pair.lower());
     List<NodeName> near = cluster.nodesOf(lower);
     NodeName far = DeclaredResources.drNode(upper, pair.lower(), cluster);

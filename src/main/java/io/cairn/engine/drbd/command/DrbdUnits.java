@@ -10,6 +10,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.Failover;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
+import io.cairn.graph.NearPair;
 import io.cairn.graph.Network;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.net.InterfaceName;
@@ -51,7 +52,7 @@ public final class DrbdUnits {
   private static Optional<LayerName> lower(Layer.Drbd resource, NodeName node, Cluster cluster) {
     return resource
         .pair()
-        .map(Layer.NearPair::lower)
+        .map(NearPair::lower)
         .filter(lower -> cluster.nodesOf(cluster.layer(lower)).contains(node));
   }
 

@@ -17,6 +17,7 @@ import io.cairn.engine.drbd.state.Role;
 import io.cairn.engine.step.Condition;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
+import io.cairn.graph.NearPair;
 import io.cairn.graph.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +48,7 @@ public record ResourceView(
    * @param active the node where the lower resource is, or will be, primary
    * @param idle the other node, if it answered
    */
-  public record NearEnd(Layer.NearPair declared, NodeName active, Optional<OnNode> idle) {
+  public record NearEnd(NearPair declared, NodeName active, Optional<OnNode> idle) {
     public LayerName lower() {
       return declared.lower();
     }
@@ -151,7 +152,7 @@ public record ResourceView(
   }
 
   private static ResourceView overPair(
-      Layer.Drbd resource, Layer.NearPair pair, Context context, MinorPortAllocation allotment) {
+      Layer.Drbd resource, NearPair pair, Context context, MinorPortAllocation allotment) {
     Layer.Drbd declaredLower = (Layer.Drbd) context.cluster().layer(pair.lower());
     ResourceView lower = of(declaredLower, context, allotment);
     NodeName active = lower.active().getFirst();
