@@ -9,6 +9,7 @@ layers:
   md0: { type: raid1, over: [/dev/disk/by-id/virtio-a, /dev/disk/by-id/virtio-b] }
   d7: { type: raid1, over: [/dev/disk/by-id/virtio-c, /dev/disk/by-id/virtio-d] }
   a-name-that-is-a-bit-too-long: { type: raid1, over: [/dev/disk/by-id/virtio-e, /dev/disk/by-id/virtio-f] }
+  cairn-d7: { type: raid1, over: [/dev/disk/by-id/virtio-k, /dev/disk/by-id/virtio-l] }
   mapper: { type: vg, over: /dev/disk/by-id/virtio-g }
   sda: { type: vg, over: /dev/disk/by-id/virtio-h }
   VG1: { type: vg, over: /dev/disk/by-id/virtio-i }

@@ -195,7 +195,7 @@ final class VolumeGrammar {
                     VolumePages.members(level)),
                 nodes(),
                 LayerGrammar.existing(
-                    "Whether the array is already there: /dev/md0 for a layer `md0`, /dev/md/home for a layer `home`. Cairn then never changes it."))
+                    "Whether the array is already there: /dev/md0 for a layer `md0`, /dev/md/home for a layer `home`. Cairn then never changes it. A new array `md0` is /dev/md/cairn-md0, and the kernel picks its number."))
             .instead("over", "existing"),
         VolumePages.array(level),
         (name, over, layer) ->

@@ -6,6 +6,7 @@ import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.diagnostic.ProblemCode;
+import io.cairn.graph.ArrayName;
 import io.cairn.graph.ReservedVolumeName;
 import java.util.List;
 import java.util.Optional;
@@ -87,9 +88,6 @@ final class VolumeNameChecks {
           "(?:[shv]d[a-z]+|xvd[a-z]+|nvme|sr|sg|tty|ttyS|loop|ram|dm-|md|drbd|nbd|vcs[au]?|hidraw|"
               + "watchdog|rtc|ptp|pps|i2c-|mmcblk|zram)[0-9]*(?:[np][0-9]+)*");
 
-  /** mdadm interprets these names as an array's number (mdopen.c, create_mddev). */
-  private static final Pattern MD_NUMBER = Pattern.compile("(?:md|md_d|d)[0-9]+");
-
   /**
    * The name in an array's superblock has 32 bytes, including the node's name and a colon. If both
    * do not fit, mdadm omits the node (super1.c), and then treats the array as foreign.
@@ -138,15 +136,17 @@ final class VolumeNameChecks {
             });
   }
 
-  private void array(String name, Value.Fields layer) {
-    if (MD_NUMBER.matcher(name).matches()) {
+  private void array(String layerName, Value.Fields layer) {
+    String name = ArrayName.of(layerName);
+    if (!name.equals(layerName) && draft.layers().containsKey(name)) {
       reserved(
           layer,
-          "an array '" + name + "'",
+          "an array '%s' beside a layer '%s'".formatted(layerName, name),
           "another name",
-          "mdadm reads this name as an array number, which another array may have.");
+          "This array is /dev/md/%s, because mdadm would read '%s' as an array number."
+              .formatted(name, layerName));
     }
-    stack.nodesOf(name).orElse(List.of()).stream()
+    stack.nodesOf(layerName).orElse(List.of()).stream()
         .filter(node -> node.length() + 1 + name.length() > LONGEST_MD)
         .findFirst()
         .ifPresent(

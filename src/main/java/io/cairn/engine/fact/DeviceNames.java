@@ -1,5 +1,6 @@
 package io.cairn.engine.fact;
 
+import io.cairn.graph.ArrayName;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DevicePath;
@@ -48,7 +49,7 @@ public final class DeviceNames {
    * even if mdadm treats the array as foreign and appends a number to its name below /dev/md.
    */
   public static String array(LayerName name, NodeName node) {
-    return node + ":" + name;
+    return node + ":" + ArrayName.of(name.text());
   }
 
   /**

@@ -17,7 +17,7 @@ record RaidCommands(RaidView view) {
   }
 
   private String local() {
-    return "/dev/md/" + view.layer().name();
+    return "/dev/md/" + view.localName();
   }
 
   /**
@@ -33,7 +33,7 @@ record RaidCommands(RaidView view) {
                 local(),
                 "--metadata=1.2",
                 "--homehost=" + view.node(),
-                "--name=" + view.layer().name(),
+                "--name=" + view.localName(),
                 "--level=" + view.layer().level().word(),
                 "--raid-devices=" + view.members().size(),
                 "--bitmap=internal"));

@@ -137,7 +137,7 @@ record RaidGuards(RaidView view) {
         """
         uuid=$(mdadm --detail --export %1$s | sed -n 's/^MD_UUID=//p')
         grep -q -x -F -- "ARRAY /dev/md/%2$s metadata=1.2 UUID=${uuid:-none}" %3$s"""
-            .formatted(device(), view.layer().name(), RaidProbes.CONFIG));
+            .formatted(device(), view.localName(), RaidProbes.CONFIG));
   }
 
   private String paths() {

@@ -130,7 +130,7 @@ final class RaidRules {
             + " a scrub) before use:"
             + stop
             + "\n  mdadm --assemble --force --run /dev/md/"
-            + view.layer().name()
+            + view.localName()
             + " "
             + spaced(view.carriers())
         : advice;
@@ -214,7 +214,7 @@ final class RaidRules {
                   startWithout(
                       view,
                       "mdadm --assemble --run /dev/md/"
-                          + view.layer().name()
+                          + view.localName()
                           + " "
                           + spaced(view.carriers()),
                       "")));

@@ -5,6 +5,7 @@ import io.cairn.engine.fact.BlockDevices.Device;
 import io.cairn.engine.fact.DeviceNames;
 import io.cairn.engine.step.BlankDevice;
 import io.cairn.engine.step.Guard;
+import io.cairn.graph.ArrayName;
 import io.cairn.graph.Below;
 import io.cairn.graph.DevicePath;
 import io.cairn.graph.Layer;
@@ -60,6 +61,11 @@ record RaidView(
   /** The name in the superblocks. */
   String fullName() {
     return DeviceNames.array(layer.name(), node);
+  }
+
+  /** The array's name below /dev/md. */
+  String localName() {
+    return ArrayName.of(layer.name().text());
   }
 
   /** The array of that name, started or not, including one that Cairn did not create. */

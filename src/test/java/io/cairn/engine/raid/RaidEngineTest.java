@@ -65,7 +65,11 @@ class RaidEngineTest {
           .formatted(UUID);
 
   static Stack with(String arrays, String members, String config) {
-    Stack stack = Stack.of(LAYERS).with(ENGINE);
+    return withTwoDisks(Stack.of(LAYERS).with(ENGINE), "hdd", arrays, members, config);
+  }
+
+  private static Stack withTwoDisks(
+      Stack stack, String name, String arrays, String members, String config) {
     stack
         .node("n1")
         .disk("/dev/vdb", "20G")
@@ -74,8 +78,8 @@ class RaidEngineTest {
         .link(B, "/dev/vdc")
         .reply(RaidProbes.ARRAYS, arrays)
         .reply(RaidProbes.MEMBERS, members)
-        .noFile("/var/lib/cairn/raid/hdd.making")
-        .noFile("/var/lib/cairn/raid/hdd.wiping")
+        .noFile("/var/lib/cairn/raid/" + name + ".making")
+        .noFile("/var/lib/cairn/raid/" + name + ".wiping")
         .file(RaidProbes.CONFIG, config);
     DegradedStart.files().forEach(file -> stack.node("n1").file(file.path(), file.text()));
     return stack;
@@ -112,6 +116,16 @@ class RaidEngineTest {
   void makesAnArrayOfBlankDisks() {
     Golden.check("raid/first-plan.txt", Stack.text(ENGINE.plan(blank().context())));
     assertThat(ENGINE.check(blank().context())).isEmpty();
+  }
+
+  @Test
+  void anArrayCalledMd0TakesNoNumberFromTheSystem() {
+    Stack stack = Stack.of(LAYERS.replace("hdd:", "md0:")).with(ENGINE);
+    withTwoDisks(stack, "md0", "", members("exit 2\n", "exit 2\n"), "");
+    assertThat(Stack.text(ENGINE.plan(stack.context())))
+        .contains("--create /dev/md/cairn-md0", "--name=cairn-md0", "ARRAY /dev/md/cairn-md0")
+        .contains("md-name-n1:cairn-md0")
+        .doesNotContain("/dev/md/md0", "n1:md0");
   }
 
   @Test
