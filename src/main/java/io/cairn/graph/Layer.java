@@ -349,6 +349,7 @@ public sealed interface Layer {
    * @param isArbitrated whether the last brick of each replica set is an arbiter
    * @param isEncrypted whether servers and clients use TLS
    * @param clients the nodes that mount it
+   * @param network the storage network, in which the servers reach each other
    */
   record GlusterVolume(
       LayerName name,
@@ -357,7 +358,8 @@ public sealed interface Layer {
       int replica,
       boolean isArbitrated,
       boolean isEncrypted,
-      List<NodeName> clients)
+      List<NodeName> clients,
+      Optional<NetworkName> network)
       implements Gluster {
     public GlusterVolume {
       clients = List.copyOf(clients);

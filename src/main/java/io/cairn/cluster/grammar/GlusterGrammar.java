@@ -5,6 +5,7 @@ import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
+import io.cairn.graph.NetworkName;
 import io.cairn.graph.NodeName;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,6 +48,12 @@ public final class GlusterGrammar {
                       "the nodes with bricks",
                       "The nodes that mount the volume. All other clients are denied.",
                       "[web1, web2]"),
+                  Key.optional(
+                      "network",
+                      new Shape.Text(TextRule.NETWORK_NAME),
+                      "the network of the nodes' SSH addresses",
+                      "The storage network, which contains the `address` of each server. A client without an address in it connects to the servers' SSH addresses.",
+                      "storage"),
                   Key.optional(
                       "tls",
                       new Shape.Flag(),
@@ -116,7 +123,8 @@ public final class GlusterGrammar {
         said.word("replica").map(word -> Integer.parseInt(word.text())).orElseThrow(),
         isArbitrated(said),
         said.word("tls").filter(word -> FieldValues.isTrue(word.text())).isPresent(),
-        mount.declaredNodes());
+        mount.declaredNodes(),
+        said.word("network").map(word -> new NetworkName(word.text())));
   }
 
   public static boolean isArbitrated(Value.Fields said) {

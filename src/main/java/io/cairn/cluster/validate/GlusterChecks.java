@@ -6,13 +6,18 @@ import io.cairn.cluster.grammar.GlusterGrammar;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.diagnostic.ProblemCode;
+import io.cairn.graph.net.Subnet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
-/** The checks that a GlusterFS volume's nodes divide into replica sets. */
+/** The checks that a GlusterFS volume's nodes divide into replica sets, and share a network. */
 final class GlusterChecks {
   private final Draft draft;
   private final DraftStack stack;
   private final Problems problems;
+  private final Map<String, String> firstVolumeOn = new HashMap<>();
 
   GlusterChecks(Draft draft, DraftStack stack, Problems problems) {
     this.draft = draft;
@@ -28,6 +33,8 @@ final class GlusterChecks {
               if (Draft.type(layer).equals(GlusterGrammar.GLUSTER)) {
                 layer.word("replica").ifPresent(replica -> sets(layer, replica));
                 taken(name, layer);
+                serversInNetwork(layer);
+                oneNetworkPerServer(name, layer);
               }
             });
   }
@@ -60,6 +67,46 @@ final class GlusterChecks {
               .saw("an arbiter with 'replica: " + replicaCount + "'", "replica: 3")
               .because("An arbiter is the third brick of three, and stores only metadata."));
     }
+  }
+
+  private void serversInNetwork(Value.Fields layer) {
+    Value.Word network = layer.word("network").orElse(null);
+    Subnet subnet = network == null ? null : draft.subnet(network.text()).orElse(null);
+    if (network == null || subnet == null) {
+      return;
+    }
+    List<String> without =
+        bricksOf(layer, stack).stream()
+            .filter(node -> draft.addresses(node).stream().noneMatch(subnet::contains))
+            .toList();
+    if (!without.isEmpty()) {
+      problems.add(
+          problems
+              .at(ProblemCode.STORAGE_NETWORK, network.at())
+              .saw(
+                  String.join(", ", without) + " without an address in " + subnet,
+                  "an 'address' of each server in '" + network.text() + "'"));
+    }
+  }
+
+  /** A server is in one trusted storage pool, which lists it by one name. */
+  private void oneNetworkPerServer(String name, Value.Fields layer) {
+    for (String server : bricksOf(layer, stack)) {
+      String first = firstVolumeOn.computeIfAbsent(server, _ -> name);
+      if (!networkOf(draft.layer(first)).equals(networkOf(layer))) {
+        problems.add(
+            problems
+                .at(ProblemCode.STORAGE_NETWORK, layer.at())
+                .saw(
+                    "'%s' and '%s' with different 'network'".formatted(first, name),
+                    "the same 'network', because both have a brick on " + server));
+        return;
+      }
+    }
+  }
+
+  private static Optional<String> networkOf(Value.Fields layer) {
+    return layer.word("network").map(Value.Word::text);
   }
 
   private void taken(String name, Value.Fields layer) {

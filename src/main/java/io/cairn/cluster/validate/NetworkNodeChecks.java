@@ -80,8 +80,9 @@ record NetworkNodeChecks(Draft draft, DraftStack stack, Problems problems) {
   private void layer(String name, String network) {
     Value.Fields layer = draft.layer(name);
     List<String> nodes = stack.nodesOf(name).orElse(List.of());
-    // a DRBD resource uses its nodes' own addresses, which are checked above
-    if (Draft.type(layer).offers() == ProvidedKind.REPLICA) {
+    // DRBD and GlusterFS use their nodes' own addresses, which are checked above
+    if (Draft.type(layer).offers() == ProvidedKind.REPLICA
+        || Draft.type(layer).offers() == ProvidedKind.SHARED) {
       return;
     }
     List<String> without = without(network, nodes);

@@ -200,7 +200,7 @@ record BrickPlanner(Layer.GlusterVolume layer, Context context, NodeName told, V
                   NR > 1 && $2 == node { print $1, version }
                   NR > 1 && $2 != node { others = others $1 " " ($2 == "localhost" ? told : $2) "\\n" }
                   END { printf "%%s", others }'"""
-                    .formatted(node, told)),
+                    .formatted(bricks().host(node), bricks().host(told))),
             Command.script(
                 Script.resource(BrickPlanner.class, "rejoin.sh")
                     .withoutFinalNewline()

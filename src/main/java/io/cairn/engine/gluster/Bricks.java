@@ -3,12 +3,14 @@ package io.cairn.engine.gluster;
 import io.cairn.engine.Context;
 import io.cairn.engine.step.Guard;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.HostNames;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.shell.Shell;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,7 +39,32 @@ record Bricks(Layer.GlusterVolume volume, Cluster cluster) {
 
   /** The node's brick in GlusterFS notation. */
   String of(NodeName node) {
-    return node + ":" + directory();
+    return host(node) + ":" + directory();
+  }
+
+  /**
+   * The name by which GlusterFS knows the server. A probed peer records the name that a reverse
+   * lookup gives for the probing server (glusterd-utils.c, {@code glusterd_remote_hostname_get}).
+   */
+  String host(NodeName node) {
+    return volume
+        .network()
+        .map(
+            network ->
+                HostNames.of(cluster).canonical(cluster.node(node), cluster.network(network)))
+        .orElse(node.text());
+  }
+
+  /** The brick of that node under another host name than {@link #host}, if the volume has it. */
+  Optional<String> underOtherName(NodeName node, VolumeFacts seen) {
+    return Stream.concat(
+            Stream.of(node.text()),
+            cluster.networks().values().stream()
+                .map(network -> HostNames.of(cluster).alias(node, network)))
+        .filter(name -> !name.equals(host(node)))
+        .map(name -> name + ":" + directory())
+        .filter(brick -> seen.bricks().contains(brick) && !all().contains(brick))
+        .findFirst();
   }
 
   /** In the order of the file; the bricks of one replica set are adjacent. */

@@ -92,8 +92,9 @@ record ClientMount(Layer.GlusterMount layer, Context context) {
 
   // systemd tries a mount unit only once, and the volume may come up later than its client
   private ManagedFile file() {
-    List<NodeName> servers = context.cluster().nodesOf(volume());
-    String others = servers.stream().skip(1).map(NodeName::text).collect(Collectors.joining(":"));
+    Bricks bricks = new Bricks(volume(), context.cluster());
+    List<String> servers = bricks.nodes().stream().map(bricks::host).toList();
+    String others = servers.stream().skip(1).collect(Collectors.joining(":"));
     List<String> options = new ArrayList<>(layer.options());
     if (!others.isEmpty()) {
       options.add("backup-volfile-servers=" + others);

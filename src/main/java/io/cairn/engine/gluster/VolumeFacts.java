@@ -37,7 +37,8 @@ record VolumeFacts(List<String> lines) {
         # what another brick still lacks (gluster's own index of it)
         echo "pending $(ls %1$s/.glusterfs/indices/xattrop 2> /dev/null | grep -v -c ^xattrop)"
         exit 0"""
-            .formatted(Shell.quote(path), volume.volume(), node + path.replace('/', '-')),
+            .formatted(
+                Shell.quote(path), volume.volume(), bricks.host(node) + path.replace('/', '-')),
         List.of("glusterd.service"));
   }
 
@@ -94,13 +95,13 @@ record VolumeFacts(List<String> lines) {
             });
   }
 
-  /** Whether the other node is a connected peer in this node's pool. */
-  boolean hears(NodeName other) {
+  /** Whether the host is a connected peer in this node's pool. */
+  boolean hears(String other) {
     return all("peer").contains(other + " Connected");
   }
 
-  /** Whether the other node is a peer in this node's pool. */
-  boolean knows(NodeName other) {
+  /** Whether the host is a peer in this node's pool. */
+  boolean knows(String other) {
     return all("peer").stream().anyMatch(peer -> peer.startsWith(other + " "));
   }
 

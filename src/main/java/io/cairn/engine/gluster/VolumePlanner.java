@@ -121,7 +121,9 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
     NodeName first = told();
     VolumeFacts seen = seen(first).orElseThrow();
     List<NodeName> missing =
-        nodes.stream().filter(node -> !node.equals(first) && !seen.knows(node)).toList();
+        nodes.stream()
+            .filter(node -> !node.equals(first) && !seen.knows(bricks().host(node)))
+            .toList();
     if (missing.isEmpty()) {
       return Optional.empty();
     }
@@ -130,7 +132,7 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
             .says("Form the trusted storage pool", "the nodes are not peers yet")
             .runs(
                 missing.stream()
-                    .map(node -> Command.script(QUIETLY + "peer probe " + node))
+                    .map(node -> Command.script(QUIETLY + "peer probe " + bricks().host(node)))
                     .toList())
             .runs(
                 Command.script(

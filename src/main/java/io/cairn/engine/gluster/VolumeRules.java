@@ -47,7 +47,7 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
       found.ifPresent(
           seen ->
               nodes.stream()
-                  .filter(other -> !other.equals(node) && !seen.hears(other))
+                  .filter(other -> !other.equals(node) && !seen.hears(bricks.host(other)))
                   .filter(other -> seen.bricks().contains(bricks.of(other)))
                   .filter(other -> context.facts(other).isPresent())
                   .findFirst()
@@ -95,7 +95,8 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
         .flatMap(
             seen ->
                 Stream.concat(
-                    arbiter(seen).or(() -> bricks(seen)).stream(), encryption(seen).stream()))
+                    network(seen).or(() -> arbiter(seen)).or(() -> bricks(seen)).stream(),
+                    encryption(seen).stream()))
         .toList();
   }
 
@@ -118,6 +119,19 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
                     + "\n  gluster volume stop "
                     + mount
                     + "\n'cairn apply' switches TLS, and starts everything again."));
+  }
+
+  private Optional<Finding> network(VolumeFacts seen) {
+    Bricks declared = new Bricks(layer, context.cluster());
+    return declared.nodes().stream()
+        .flatMap(node -> declared.underOtherName(node, seen).stream())
+        .findFirst()
+        .map(
+            _ ->
+                other(
+                    seen,
+                    "The host name is part of a brick's name, so a volume keeps the network that it was created with.",
+                    "Declare 'network' as it was. To use another network, create a new volume and copy the files."));
   }
 
   /** An arbiter can be added to two replicas; no brick changes its role in place. */
@@ -151,7 +165,8 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
                   seen,
                   "One 'apply' can replace one brick, add replica sets, remove replica sets, or add replicas, but only one of these.",
                   "Declare one change at a time, each with its own 'cairn apply'. List the nodes of a replica set next to each other."));
-      case BrickChange.Remove(var gone) when !declared.holding(context).containsAll(nodes(gone)) ->
+      case BrickChange.Remove(var gone)
+          when !declared.holding(context).stream().map(declared::of).toList().containsAll(gone) ->
           Optional.of(
               other(
                   seen,
@@ -161,12 +176,6 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
                       + "'. After 'cairn apply' they can be removed."));
       case BrickChange _ -> Optional.empty();
     };
-  }
-
-  private static List<NodeName> nodes(List<String> bricks) {
-    return bricks.stream()
-        .map(brick -> new NodeName(brick.substring(0, brick.indexOf(':'))))
-        .toList();
   }
 
   private Finding other(VolumeFacts seen, String why, String fix) {

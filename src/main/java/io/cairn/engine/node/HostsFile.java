@@ -2,7 +2,10 @@ package io.cairn.engine.node;
 
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.HostNames;
+import io.cairn.graph.Layer;
 import io.cairn.graph.Network;
+import io.cairn.graph.NetworkName;
 import io.cairn.graph.Node;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.net.IpAddress;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -43,12 +47,20 @@ final class HostsFile {
   static ManagedFile block(Cluster cluster, NodeName self, HostsFile existing) {
     Others others = cluster.derived().of(Others.class, "", () -> Others.of(cluster));
     List<String> longNames = existing.longNames(self);
-    if (longNames.isEmpty()) {
+    Set<NetworkName> redirected = Volumes.of(cluster).redirectedOn(self, cluster);
+    if (longNames.isEmpty() && redirected.isEmpty()) {
       return ManagedFile.block(NodeProbes.HOSTS, BLOCK, others.all());
     }
     StringBuilder text = new StringBuilder();
     for (Node node : cluster.nodes().values()) {
-      text.append(node.name().equals(self) ? lines(cluster, node, longNames) : others.lines(node));
+      if (node.name().equals(self)) {
+        text.append(lines(cluster, node, longNames, Set.of()));
+      } else {
+        text.append(
+            redirected.isEmpty()
+                ? others.lines(node)
+                : lines(cluster, node, List.of(), redirected));
+      }
     }
     return ManagedFile.block(NodeProbes.HOSTS, BLOCK, text.toString());
   }
@@ -62,7 +74,8 @@ final class HostsFile {
       cluster
           .nodes()
           .values()
-          .forEach(node -> byNode.put(node.name(), HostsFile.lines(cluster, node, List.of())));
+          .forEach(
+              node -> byNode.put(node.name(), HostsFile.lines(cluster, node, List.of(), Set.of())));
       return new Others(byNode, String.join("", byNode.values()));
     }
 
@@ -71,52 +84,51 @@ final class HostsFile {
     }
   }
 
-  /** The number of nodes that share each short name. */
-  private record Hosts(Map<String, Long> count) {
-    static Hosts of(Cluster cluster) {
+  /** The cluster's GlusterFS volumes. */
+  private record Volumes(List<Layer.GlusterVolume> all) {
+    static Volumes of(Cluster cluster) {
       return cluster
           .derived()
           .of(
-              Hosts.class,
+              Volumes.class,
               "",
               () ->
-                  new Hosts(
-                      cluster.nodes().keySet().stream()
-                          .collect(Collectors.groupingBy(NodeName::host, Collectors.counting()))));
+                  new Volumes(
+                      cluster.bottomUp().stream()
+                          .filter(Layer.GlusterVolume.class::isInstance)
+                          .map(Layer.GlusterVolume.class::cast)
+                          .toList()));
     }
 
-    String shortest(NodeName node) {
-      return count.getOrDefault(node.host(), 0L) == 1 ? node.host() : node.text();
+    /**
+     * The storage networks that this client of their volumes is not in. It connects to the bricks
+     * by the servers' aliases in that network, so there these resolve like the servers' own names.
+     */
+    Set<NetworkName> redirectedOn(NodeName client, Cluster cluster) {
+      return all.stream()
+          .filter(volume -> volume.clients().contains(client))
+          .flatMap(volume -> volume.network().stream())
+          .filter(network -> cluster.network(network).addressOf(cluster.node(client)).isEmpty())
+          .collect(Collectors.toSet());
     }
   }
 
-  private static String lines(Cluster cluster, Node node, List<String> longNames) {
+  private static String lines(
+      Cluster cluster, Node node, List<String> longNames, Set<NetworkName> redirected) {
     StringBuilder text = new StringBuilder();
-    entries(cluster, node, longNames)
+    entries(cluster, node, longNames, redirected)
         .forEach(
             (address, names) ->
                 text.append(address).append(' ').append(String.join(" ", names)).append('\n'));
     return text.toString();
   }
 
-  /** The address that the node's name resolves to; empty if the file has no literal address. */
-  static Optional<IpAddress> address(Cluster cluster, Node node) {
-    return node.ssh()
-        .address()
-        .or(
-            () ->
-                cluster.networks().values().stream()
-                    .flatMap(network -> network.addressOf(node).stream())
-                    .filter(address -> !node.address().equals(Optional.of(address)))
-                    .findFirst())
-        .or(node::address);
-  }
-
   private static Map<IpAddress, List<String>> entries(
-      Cluster cluster, Node node, List<String> longNames) {
+      Cluster cluster, Node node, List<String> longNames, Set<NetworkName> redirected) {
     Map<IpAddress, List<String>> entries = new LinkedHashMap<>();
-    String shown = Hosts.of(cluster).shortest(node.name());
-    address(cluster, node)
+    HostNames hosts = HostNames.of(cluster);
+    String shown = hosts.shortest(node.name());
+    HostNames.address(node)
         .ifPresent(
             address -> {
               // the long name first: the resolver's canonical name, which hostname -f prints
@@ -130,10 +142,13 @@ final class HostsFile {
     for (Network network : cluster.networks().values()) {
       network
           .addressOf(node)
-          .ifPresent(address -> name(entries, address, shown + "-" + network.name()));
+          .flatMap(
+              own ->
+                  redirected.contains(network.name()) ? HostNames.address(node) : Optional.of(own))
+          .ifPresent(address -> name(entries, address, hosts.alias(node.name(), network)));
     }
     node.address()
-        .filter(address -> !entries.containsKey(address))
+        .filter(address -> redirected.isEmpty() && !entries.containsKey(address))
         .ifPresent(address -> name(entries, address, shown + "-replication"));
     return entries;
   }

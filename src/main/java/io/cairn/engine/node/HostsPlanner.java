@@ -9,6 +9,7 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.HostNames;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.net.IpAddress;
 import java.util.List;
@@ -30,7 +31,7 @@ final class HostsPlanner {
     ManagedFile block = HostsFile.block(cluster, node, existing);
     // if the cluster file has no address, only the loopback line resolves the name
     boolean loopback =
-        existing.hasLoopback(node) && HostsFile.address(cluster, cluster.node(node)).isPresent();
+        existing.hasLoopback(node) && HostNames.address(cluster.node(node)).isPresent();
     if (block.isIn(facts) && !loopback) {
       return List.of();
     }
@@ -66,8 +67,7 @@ final class HostsPlanner {
   }
 
   private static Guard resolves(Cluster cluster, NodeName self) {
-    String wanted =
-        HostsFile.address(cluster, cluster.node(self)).map(IpAddress::toString).orElse("");
+    String wanted = HostNames.address(cluster.node(self)).map(IpAddress::toString).orElse("");
     // ahostsv4 and not hosts: the latter prefers IPv6 lines, which other files may have
     String family = wanted.contains(":") ? "ahostsv6" : "ahostsv4";
     return wanted.isEmpty()

@@ -8,6 +8,7 @@ import io.cairn.engine.fact.Mounts.Mount;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Seen;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.HostNames;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.unit.Size;
@@ -194,8 +195,7 @@ final class NodeRules {
     for (NodeName name : cluster.nodes().keySet()) {
       Optional<String> seen = Optional.ofNullable(elsewhere.get(name.text()));
       Optional<String> wanted =
-          seen.flatMap(_ -> HostsFile.address(cluster, cluster.node(name)))
-              .map(IpAddress::toString);
+          seen.flatMap(_ -> HostNames.address(cluster.node(name))).map(IpAddress::toString);
       if (wanted.isPresent() && !wanted.equals(seen)) {
         findings.add(elsewhere(node, name, seen.orElseThrow(), wanted.get()));
       }

@@ -55,6 +55,53 @@ class VolumeRulesTest {
         .errors().stream().map(Finding::seen).toList();
   }
 
+  private static Stack withStorageNetwork(String key, String bricks) {
+    Stack stack =
+        Stack.file(
+            """
+            cluster: files
+            nodes:
+              g1: { ssh: root@10.1.0.11, address: 10.2.0.11 }
+              g2: { ssh: root@10.1.0.12, address: 10.2.0.12 }
+            networks:
+              lan: { subnet: 10.1.0.0/24, interface: eth0 }
+              san: { subnet: 10.2.0.0/24, interface: eth1 }
+            layers:
+              brick: { type: xfs, over: /dev/disk/by-id/virtio-brick, mount: /b }
+              www: { type: gluster, over: brick, replica: 2, mount: /srv/www%s }
+            """
+                .formatted(key));
+    List.of("g1", "g2").forEach(node -> stack.node(node).reply("gluster:www", bricks));
+    return stack;
+  }
+
+  @Test
+  void serversUseTheirNamesInTheStorageNetwork() {
+    assertThat(
+            Stack.text(
+                new GlusterEngine().plan(withStorageNetwork(", network: san", "").context())))
+        .contains("peer probe g2-san", "g1-san:/b/www g2-san:/b/www", "g1-san:/www");
+    assertThat(
+            Stack.text(
+                new GlusterEngine().plan(withStorageNetwork(", network: lan", "").context())))
+        .contains("g1:/b/www g2:/b/www");
+  }
+
+  @Test
+  void aVolumeKeepsItsNetwork() {
+    String onSan = "status Started\nbrick g1-san:/b/www\nbrick g2-san:/b/www\n";
+    assertThat(errors(withStorageNetwork(", network: san", onSan))).isEmpty();
+    for (Stack changed :
+        List.of(
+            withStorageNetwork("", onSan),
+            withStorageNetwork(", network: san", onSan.replace("-san", "")))) {
+      assertThat(new VolumeRules(volume(changed), changed.context()).errors())
+          .singleElement()
+          .asString()
+          .contains("keeps the network");
+    }
+  }
+
   @Test
   void anArbiterDoesNotCountAsThirdReplica() {
     assertThat(errors(stack("g1, g2, g3", "", ARBITER)))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
+import io.cairn.engine.Stack;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.NodeName;
@@ -40,6 +41,32 @@ class HostsFileTest {
 
   private static String block(String nodes, String existing) {
     return HostsFile.block(cluster(nodes), N1, HostsFile.parse(existing)).text();
+  }
+
+  @Test
+  void aGlusterClientOutsideTheStorageNetworkReachesTheBricksBySshAddress() {
+    Cluster cluster =
+        Stack.file(
+                """
+                cluster: files
+                nodes:
+                  n1: { ssh: root@10.1.0.21 }
+                  g1: { ssh: root@10.1.0.11, address: 10.2.0.11 }
+                  g2: { ssh: root@10.1.0.12, address: 10.2.0.12 }
+                networks:
+                  lan: { subnet: 10.1.0.0/24, interface: eth0 }
+                  san: { subnet: 10.2.0.0/24, interface: eth1, nodes: [g1, g2] }
+                layers:
+                  brick: { type: xfs, over: /dev/disk/by-id/virtio-brick, nodes: [g1, g2], mount: /b }
+                  www: { type: gluster, over: brick, replica: 2, mount: /srv/www, clients: [n1], network: san }
+                """)
+            .context()
+            .cluster();
+    assertThat(HostsFile.block(cluster, N1, HostsFile.parse("")).text())
+        .contains("10.1.0.11 g1 g1-lan g1-san\n")
+        .doesNotContain("10.2.0");
+    assertThat(HostsFile.block(cluster, new NodeName("g2"), HostsFile.parse("")).text())
+        .contains("10.2.0.11 g1-san\n");
   }
 
   @Test

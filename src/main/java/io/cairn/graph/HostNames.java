@@ -1,0 +1,45 @@
+package io.cairn.graph;
+
+import io.cairn.graph.net.IpAddress;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The names that Cairn gives the nodes' addresses in {@code /etc/hosts}. */
+public final class HostNames {
+  /** The number of nodes that share each short name. */
+  private final Map<String, Long> count;
+
+  private HostNames(Cluster cluster) {
+    count =
+        cluster.nodes().keySet().stream()
+            .collect(Collectors.groupingBy(NodeName::host, Collectors.counting()));
+  }
+
+  /** The names in that cluster. */
+  public static HostNames of(Cluster cluster) {
+    return cluster.derived().of(HostNames.class, "", () -> new HostNames(cluster));
+  }
+
+  /** The address that the node's name resolves to; empty if the file has no literal address. */
+  public static Optional<IpAddress> address(Node node) {
+    return node.ssh().address().or(node::address);
+  }
+
+  /** The node's name without its domain, unless that is ambiguous. */
+  public String shortest(NodeName node) {
+    return count.getOrDefault(node.host(), 0L) == 1 ? node.host() : node.text();
+  }
+
+  /** The alias of the node's address in that network, as in {@code node1-replication}. */
+  public String alias(NodeName node, Network network) {
+    return shortest(node) + "-" + network.name();
+  }
+
+  /** The name that a reverse lookup gives for the node's address in that network. */
+  public String canonical(Node node, Network network) {
+    return network.addressOf(node).isEmpty() || network.addressOf(node).equals(address(node))
+        ? node.name().text()
+        : alias(node.name(), network);
+  }
+}
