@@ -203,19 +203,19 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
   }
 
   private String starting() {
+    String unit = Shell.quote(layer.unit());
+    String orFail = " || {\n%s  exit 1\n}".formatted(SecretRecord.journal(unit).indent(2));
     String start =
-        """
-        systemctl reset-failed -- %1$s 2> /dev/null || true
-        systemctl start -- %1$s || {
-        %2$s
-          exit 1
-        }"""
-            .formatted(
-                Shell.quote(layer.unit()),
-                SecretRecord.journal(Shell.quote(layer.unit())).indent(2).stripTrailing());
+        "systemctl reset-failed -- %1$s 2> /dev/null || true\nsystemctl start -- %1$s"
+                .formatted(unit)
+            + orFail;
+    // the start of a Type=simple unit succeeds even if its process ends at once
+    // (systemd.service(5))
+    String isFailed = "systemctl is-failed --quiet -- " + unit;
     return start
         + ReadinessProbe.test(layer, cluster())
-            .map(test -> "\n" + ReadinessProbe.await(layer, test))
+            .map(test -> ReadinessProbe.await(layer, "{ " + isFailed + " || " + test + "; }"))
+            .map(wait -> "\n" + wait + "\n! " + isFailed + orFail)
             .orElse("");
   }
 

@@ -46,8 +46,16 @@ record ServiceNode(FakePrograms programs, String unit) {
             .findAny();
   }
 
+  Step start() {
+    return planner().start("test");
+  }
+
   Step forget() {
+    return planner().forget();
+  }
+
+  private ServicePlanner planner() {
     Stack stack = stack();
-    return new ServicePlanner((Layer.Service) stack.layer("db"), NODE, stack.context()).forget();
+    return new ServicePlanner((Layer.Service) stack.layer("db"), NODE, stack.context());
   }
 }
