@@ -8,11 +8,28 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The recipe for MariaDB, from {@code lab up} to a client's request. */
+/** The recipes for MariaDB and Compose, from {@code lab up} to a client's request. */
 @Tag("lab")
 @Tag("recipes")
 class RecipesLabTest {
   private static final String CLIENT = "  client: { ssh: root@10.1.0.7 }\n\nnetworks:";
+
+  /** The lab reaches no registry, so the container is empty, and runs the node's BusyBox. */
+  private static final String LOCAL_IMAGE =
+      """
+      build: /etc/app
+                    command: [/usr/bin/busybox, httpd, -f, -h, /etc/app]
+                    init: true
+                    network_mode: host
+                    volumes: ["/usr:/usr:ro", "/usr/lib:/lib:ro", "/usr/lib64:/lib64:ro", "/etc/app:/etc/app:ro", "/srv/app/logs:/logs"]
+      """;
+
+  private static final String FILES =
+      """
+          files:
+            /etc/app/Dockerfile: { content: "FROM scratch\\nCOPY Dockerfile /" }
+            /etc/app/index.html: { content: hello }
+      """;
 
   @Test
   void mariadbKeepsItsRowsThroughAFailover() throws IOException {
@@ -43,6 +60,28 @@ class RecipesLabTest {
 
     assertThat(program.on("client", query.formatted("SELECT @@hostname, n FROM t")).exits(0).text())
         .contains("db2\t7");
+    program.cairn("lab", "down").exits(0);
+  }
+
+  @Test
+  void composeServesOnEitherNode() throws IOException {
+    Program program =
+        Program.ofCopy(
+            "examples/compose.yaml",
+            text ->
+                text.replace("\nnetworks:", CLIENT)
+                    .replaceFirst("image: .*\n.*\n.*\n", LOCAL_IMAGE)
+                    .replace("    files:\n", FILES));
+    String request = "wget -q -T 20 -t 1 -O - http://10.1.0.30/index.html";
+    program.cairn("lab", "down").exits(0);
+    program.cairn("lab", "up").exits(0);
+    assertThat(program.on("client", request).exits(0).text()).contains("hello");
+
+    program.cairn("move", "app", "app2", "--yes", "--lab").exits(0);
+
+    assertThat(program.on("client", request).exits(0).text()).contains("hello");
+    assertThat(program.on("app1", "pgrep -c busybox").exits(1).text()).contains("0");
+    program.cairn("plan", "--lab").exits(0);
     program.cairn("lab", "down").exits(0);
   }
 }
