@@ -21,6 +21,7 @@ import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The planner for one service on one node. */
 record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
@@ -100,8 +101,22 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
             .provides(installed());
     if (isWanted()) {
       step.needs(below());
+    } else {
+      // Started earlier, apt would delay this node's replica, and so the active node's own apt.
+      installingActiveNodes().forEach(active -> step.needs(active.below()));
     }
     return step.build();
+  }
+
+  private Stream<ServicePlanner> installingActiveNodes() {
+    return context.activeOn(layer).stream()
+        .filter(
+            active ->
+                context
+                    .facts(active)
+                    .filter(facts -> !ServiceFacts.of(layer, facts).missing().isEmpty())
+                    .isPresent())
+        .map(active -> new ServicePlanner(layer, active, context));
   }
 
   private static final String PROGRESS =
