@@ -64,6 +64,8 @@ public enum Code implements MessageCode {
   DRBD_ASYNCHRONOUS("DRBD-04", "Last writes can be lost"),
   DRBD_RESERVED_NAME("DRBD-05", "Resource name is reserved"),
   DRBD_UNKNOWN_BANDWIDTH("DRBD-06", "Bandwidth of the WAN link is unknown"),
+  DRBD_UNENCRYPTED("DRBD-07", "Replication is not encrypted"),
+  DRBD_SYNCHRONOUS_WAN("DRBD-08", "Each write waits for the other site"),
   DRBD_DISK_NOT_FOUND("DRBD-10", "Disk not found"),
   DRBD_METADATA_UNREADABLE("DRBD-11", "DRBD metadata cannot be read"),
   DRBD_UNKNOWN_METADATA("DRBD-12", "Disk belongs to an unknown DRBD resource"),

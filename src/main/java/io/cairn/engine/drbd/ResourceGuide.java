@@ -5,6 +5,7 @@ import io.cairn.engine.LayerSizes;
 import io.cairn.engine.Resizing;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DrbdOptions.Protocol;
+import io.cairn.graph.Failover;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
@@ -60,10 +61,23 @@ record ResourceGuide(Layer.Drbd layer, Cluster cluster) implements LayerGuide {
   @Override
   public List<Use> looking() {
     LayerName name = layer.name();
-    return List.of(
-        new Use("cat /proc/drbd", "shows roles, connection and disk states (DRBD 8.4)"),
-        new Use("drbdadm role " + name, "shows the roles of the nodes"),
-        new Use("drbdadm dstate " + name, "shows the disk states"));
+    List<Use> uses =
+        new ArrayList<>(
+            List.of(
+                new Use("cat /proc/drbd", "shows roles, connection and disk states (DRBD 8.4)"),
+                new Use("drbdadm role " + name, "shows the roles of the nodes"),
+                new Use("drbdadm dstate " + name, "shows the disk states")));
+    if (cluster.failover(layer) == Failover.AUTOMATIC) {
+      uses.add(
+          new Use(
+              "crm_mon --one-shot --show-node-attributes",
+              "shows Pacemaker's resource cairn-" + name));
+      uses.add(
+          new Use(
+              "cibadmin --query --scope constraints",
+              "shows the rules that place it; docs/high-availability.md explains their attributes"));
+    }
+    return uses;
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
+import io.cairn.engine.drbd.state.ReplicationLink;
 import io.cairn.engine.drbd.state.ResourceFile;
 import io.cairn.engine.fact.Distribution;
 import io.cairn.engine.step.ManagedFile;
@@ -50,6 +51,12 @@ public final class DrbdRules {
     findings.addAll(
         views.parallelStream().flatMap(view -> resource(view, context).stream()).toList());
     views.forEach(view -> protocol(view).ifPresent(findings::add));
+    views.stream()
+        .filter(view -> view.everywhere().stream().allMatch(on -> view.file(on.node()).isEmpty()))
+        .forEach(
+            view ->
+                findings.addAll(
+                    new WanRules(new ReplicationLink(context.cluster(), view.declared())).all()));
     // a finding shared by both resources of a stack is reported once
     return findings.stream().distinct().toList();
   }
