@@ -86,6 +86,41 @@ final class GlusterChecks {
               .saw(
                   String.join(", ", without) + " without an address in " + subnet,
                   "an 'address' of each server in '" + network.text() + "'"));
+    } else {
+      outsideClient(layer, network, subnet);
+    }
+    // valid_host_name of libglusterfs/src/common-utils.c
+    if (!network.text().matches("[A-Za-z0-9-]*[A-Za-z0-9]")) {
+      problems.add(
+          problems
+              .at(ProblemCode.RESERVED_NAME, network.at())
+              .saw(
+                  "a storage network '" + network.text() + "'", "letters, digits and inner hyphens")
+              .because("The network's name becomes a part of the host names of the bricks."));
+    }
+  }
+
+  /** A client outside the network finds the servers by their SSH addresses, in /etc/hosts. */
+  private void outsideClient(Value.Fields layer, Value.Word network, Subnet subnet) {
+    Optional<String> client =
+        layer.words("clients").stream()
+            .flatMap(words -> words.all().stream())
+            .map(Value.Word::text)
+            .filter(draft.nodes()::containsKey)
+            .filter(node -> draft.addresses(node).stream().noneMatch(subnet::contains))
+            .findFirst();
+    Optional<String> server =
+        bricksOf(layer, stack).stream()
+            .filter(node -> draft.addresses(node).stream().allMatch(subnet::contains))
+            .findFirst();
+    if (client.isPresent() && server.isPresent()) {
+      problems.add(
+          problems
+              .at(ProblemCode.STORAGE_NETWORK, network.at())
+              .saw(
+                  "the client %s outside '%s', and no other IP address of %s"
+                      .formatted(client.get(), network.text(), server.get()),
+                  "an 'address' of the client in that network, or an IP address in the server's 'ssh'"));
     }
   }
 

@@ -10,7 +10,6 @@ import io.cairn.graph.net.IpAddress;
 import io.cairn.shell.Shell;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,16 +54,19 @@ record Bricks(Layer.GlusterVolume volume, Cluster cluster) {
         .orElse(node.text());
   }
 
-  /** The brick of that node under another host name than {@link #host}, if the volume has it. */
-  Optional<String> underOtherName(NodeName node, VolumeFacts seen) {
+  /** The server's names in /etc/hosts, except {@link #host}. */
+  Stream<String> otherNames(NodeName node) {
+    HostNames names = HostNames.of(cluster);
     return Stream.concat(
             Stream.of(node.text()),
-            cluster.networks().values().stream()
-                .map(network -> HostNames.of(cluster).alias(node, network)))
-        .filter(name -> !name.equals(host(node)))
-        .map(name -> name + ":" + directory())
-        .filter(brick -> seen.bricks().contains(brick) && !all().contains(brick))
-        .findFirst();
+            cluster.networks().values().stream().map(network -> names.alias(node, network)))
+        .filter(name -> !name.equals(host(node)) && !isOtherNode(name, node));
+  }
+
+  private boolean isOtherNode(String name, NodeName node) {
+    return !name.equals(node.text())
+        && NodeName.isValid(name)
+        && cluster.nodes().containsKey(new NodeName(name));
   }
 
   /** In the order of the file; the bricks of one replica set are adjacent. */

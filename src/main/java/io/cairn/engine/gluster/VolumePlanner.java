@@ -227,12 +227,15 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
     return Optional.of(step.build());
   }
 
+  /**
+   * Without {@code detail}, a long brick name wraps away from its state (cli_print_brick_status).
+   */
   static Guard everyBrickRuns(Layer.GlusterVolume layer) {
     return Guard.that(
         "every brick runs",
         """
         waited=0
-        while gluster volume status %1$s | grep '^Brick ' | grep -q ' N  *N/A *$'; do
+        while gluster volume status %1$s detail | grep -q '^Online *: N'; do
           [ "$waited" -lt 60 ] || { gluster volume status %1$s; exit 1; }
           waited=$((waited + 1)); sleep 1
         done"""

@@ -11,6 +11,8 @@ import io.cairn.graph.NodeName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The rules for problems of a volume. */
@@ -87,6 +89,10 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
 
   /** The errors that block a plan. */
   List<Finding> errors() {
+    return network().map(List::of).orElseGet(this::errorsOfVolume);
+  }
+
+  private List<Finding> errorsOfVolume() {
     return context.cluster().nodesOf(layer).stream()
         .flatMap(node -> seen(node).stream())
         .filter(VolumeFacts::isMade)
@@ -95,8 +101,7 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
         .flatMap(
             seen ->
                 Stream.concat(
-                    network(seen).or(() -> arbiter(seen)).or(() -> bricks(seen)).stream(),
-                    encryption(seen).stream()))
+                    arbiter(seen).or(() -> bricks(seen)).stream(), encryption(seen).stream()))
         .toList();
   }
 
@@ -121,17 +126,34 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
                     + "\n'cairn apply' switches TLS, and starts everything again."));
   }
 
-  private Optional<Finding> network(VolumeFacts seen) {
+  /** A second probe does not rename a peer on all servers (glusterd-handler.c). */
+  private Optional<Finding> network() {
     Bricks declared = new Bricks(layer, context.cluster());
+    List<VolumeFacts> facts =
+        declared.nodes().stream().flatMap(node -> seen(node).stream()).toList();
+    boolean isMade = facts.stream().anyMatch(VolumeFacts::isMade);
+    Set<String> known =
+        facts.stream()
+            .flatMap(seen -> isMade ? seen.bricks().stream() : seen.all("peer").stream())
+            .map(entry -> entry.replaceFirst("[: ].*", ""))
+            .collect(Collectors.toSet());
     return declared.nodes().stream()
-        .flatMap(node -> declared.underOtherName(node, seen).stream())
-        .findFirst()
-        .map(
-            _ ->
-                other(
-                    seen,
-                    "The host name is part of a brick's name, so a volume keeps the network that it was created with.",
-                    "Declare 'network' as it was. To use another network, create a new volume and copy the files."));
+        .flatMap(
+            node ->
+                declared
+                    .otherNames(node)
+                    .filter(known::contains)
+                    .map(name -> otherName(name, declared.host(node))))
+        .findFirst();
+  }
+
+  private Finding otherName(String seen, String wanted) {
+    return Finding.error(Code.GL_OTHER_NETWORK)
+        .at(Location.of(layer.volume()))
+        .saw("GlusterFS knows a server as " + seen, wanted)
+        .because(
+            "Peers and bricks are identified by host name, so a trusted storage pool keeps the network that it was formed with.",
+            "Declare 'network' as it was. To change it, back up the files, destroy the pool's volumes, and run this for each other server:\n  gluster peer detach NAME");
   }
 
   /** An arbiter can be added to two replicas; no brick changes its role in place. */

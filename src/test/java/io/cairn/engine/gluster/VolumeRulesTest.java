@@ -94,6 +94,7 @@ class VolumeRulesTest {
     for (Stack changed :
         List.of(
             withStorageNetwork("", onSan),
+            withStorageNetwork(", network: san", "peer g2 Connected\n"),
             withStorageNetwork(", network: san", onSan.replace("-san", "")))) {
       assertThat(new VolumeRules(volume(changed), changed.context()).errors())
           .singleElement()
