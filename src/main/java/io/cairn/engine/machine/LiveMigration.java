@@ -3,6 +3,7 @@ package io.cairn.engine.machine;
 import io.cairn.engine.Context;
 import io.cairn.engine.readiness.ReadinessProbe;
 import io.cairn.engine.step.Command;
+import io.cairn.engine.step.DrbdShell;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.Locks;
@@ -15,6 +16,8 @@ import io.cairn.graph.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.shell.Script;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The steps that migrate a running KVM guest to the other node of its DRBD resource. The protocol
@@ -31,7 +34,7 @@ public record LiveMigration(
     IpAddress address,
     Context context) {
   /** The tunnel's TCP port. libvirt's own TLS port, 16514, may be in use. */
-  static final int PORT = 16_516;
+  public static final int PORT = 16_516;
 
   /** The steps, each to run after the one before. */
   public List<Step> steps() {
@@ -42,9 +45,17 @@ public record LiveMigration(
   public Step cancel(NodeName node) {
     return step("cancel-migration", node)
         .says("End the migration", "it has not completed")
-        .runs(stopUnit(), Command.exec("rm", "-rf", "--", directory()))
+        .runs(stopUnit(), reportUnresolved(), Command.exec("rm", "-rf", "--", directory()))
         .check(forbidsTwoPrimaries())
         .build();
+  }
+
+  /** The node on which the VM runs according to that survey, whether or not it has booted. */
+  public Optional<NodeName> runningOn(Context now) {
+    return Stream.of(from, to)
+        .filter(
+            node -> now.facts(node).filter(facts -> VmFacts.of(vm, facts).isRunning()).isPresent())
+        .findFirst();
   }
 
   private Step prepareTarget() {
@@ -152,6 +163,12 @@ public record LiveMigration(
     return Command.script("systemctl stop -- %s 2> /dev/null || true".formatted(unit()));
   }
 
+  /** Fails with the instructions that migrate.sh has left, if it could not demote the target. */
+  private Command reportUnresolved() {
+    return Command.script(
+        "! cat -- %s/unresolved >&2 2> /dev/null || exit 1".formatted(directory()));
+  }
+
   private Guard forbidsTwoPrimaries() {
     return Guard.that(
         resource.name() + " allows only one primary",
@@ -170,6 +187,8 @@ public record LiveMigration(
             .with("marker", Units.holderMark(resource.name()))
             .with("unit", vmUnit())
             .with("lock", Locks.NODE)
+            .withShell("masked", DrbdShell.MASKED)
+            .withShell("writeMarker", DrbdShell.writeMarker(Units.holderMark(resource.name()), ""))
             .withShell("address", host)
             .withShell("listen", "pf=ip%d,bind=%s".formatted(address.isIpv4() ? 4 : 6, host))
             .text());

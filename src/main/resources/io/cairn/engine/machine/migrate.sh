@@ -1,5 +1,5 @@
 ## The two sides of a live migration. Cairn puts it below /run, and runs each side as a transient unit.
-# sh migrate.sh send|end-send|receive|end-receive
+# sh migrate.sh send|end-send|receive|end-receive|await-demotion
 # The end- verbs are the units' ExecStopPost=, so they run however a migration ends, also without Cairn.
 #
 # The VM arrives paused. Only the source resumes it, after DRBD has confirmed that the source is secondary and cannot be
@@ -29,12 +29,8 @@ drbd_is() { # PATTERN
 in_sync() { drbd_is "cs:Connected ro:$1 ds:UpToDate/UpToDate *"; }
 is_disconnected() { drbd_is '* ro:*/Unknown *'; }
 
-# When drbdadm fails it shows the command that it ran, with the shared secret in it.
-drbd() {
-  said=$(drbdadm "$@" "$resource" 2>&1 < /dev/null) && return 0
-  printf '%s\n' "$said" | sed 's/--shared-secret=[^ ]*/--shared-secret=***/g' >&2
-  return 1
-}
+@masked@
+drbd() { masked drbdadm "$@" "$resource"; }
 
 # A connected peer adopts the option (drbd_receiver.c, receive_protocol). DRBD refuses "no" while both nodes are primary
 # (drbd_nl.c, _check_net_options). The resource file never has the option, so no reboot or reconnect keeps it.
@@ -123,9 +119,7 @@ promote() {
   # read by the fence-peer handler
   : > "$directory/incoming"
   role primary
-  mkdir -p "${mark%/*}"
-  echo "since $(date -u +%Y-%m-%dT%H:%M:%SZ)" > "$mark"
-  sync "$mark" "${mark%/*}"
+  @writeMarker@
 }
 
 receive() {
@@ -151,7 +145,24 @@ receive() {
   await 10 has_no_tunnel || true
 }
 
-is_gone() { case $(vm_state) in 'shut off'*) ;; *) libvirt destroy -- "$name" || true; return 1 ;; esac; }
+destroy() { timeout 60 virsh --quiet --connect qemu:///system destroy -- "$name"; }
+is_gone() { case $(vm_state) in 'shut off'*) ;; *) destroy || true; return 1 ;; esac; }
+
+# Cairn shows the file. "incoming" stays until the demotion, so that the fence-peer handler does not ban the source.
+stay_primary() {
+  echo "$resource is still primary here, because its device is open. The VM has written nothing here. On this node, run:
+  virsh destroy $name; drbdadm secondary $resource && drbdadm adjust $resource
+If 'cairn status' then reports a split brain, keep the other node." > "$directory/unresolved"
+  systemd-run --quiet --collect --unit="cairn-demotion-$resource" /bin/sh "$directory/migrate.sh" await-demotion || true
+  await 40 is_settled || true
+  fail "$(cat "$directory/unresolved")"
+}
+
+# A stale "incoming" would make the fence-peer handler refuse every promotion.
+await_demotion() {
+  while drbd_is '* ro:Primary/*'; do sleep 1; done
+  rm -f "$directory/incoming"
+}
 
 # systemd has ended the tunnel by now, so the source can no longer resume the VM.
 end_receive() {
@@ -162,7 +173,7 @@ end_receive() {
   else
     rm -f "$mark"
     await 120 is_gone || true
-    role secondary || role secondary || { await 40 is_settled; fail 'the device is still open: demote the resource by hand'; }
+    role secondary || role secondary || stay_primary
     if is_disconnected; then
       # Only a split brain discards anything, and a promotion clears the flag (drbd_receiver.c, drbd_sync_handshake;
       # drbd_nl.c, drbd_set_role).
@@ -179,5 +190,6 @@ case $1 in
   end-send) end_send ;;
   receive) receive ;;
   end-receive) end_receive ;;
+  await-demotion) await_demotion ;;
   *) exit 64 ;;
 esac

@@ -47,7 +47,10 @@ public final class Nodes {
 
   /** Nothing of Cairn's there; both disks were read as zeros. */
   public static Stack blank() {
-    Stack stack = stack();
+    return blank(stack());
+  }
+
+  private static Stack blank(Stack stack) {
     for (String node : List.of("n1", "n2")) {
       stack
           .node(node)
@@ -67,7 +70,12 @@ public final class Nodes {
    * @param first the steps that a first plan had
    */
   public static Stack built(List<Step> first) {
-    Stack stack = blank();
+    return built(first, stack());
+  }
+
+  /** Likewise, in a cluster from another file. */
+  public static Stack built(List<Step> first, Stack declared) {
+    Stack stack = blank(declared);
     String same = "944251C7D134723E:0000000000000000:0000000000000000:0000000000000000";
     set(stack, first, "n1", "Primary/Secondary", same);
     set(stack, first, "n2", "Secondary/Primary", same);

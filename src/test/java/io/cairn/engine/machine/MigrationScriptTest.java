@@ -8,6 +8,7 @@ import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.net.IpAddress;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -96,6 +97,59 @@ final class MigrationScriptTest {
     assertThat(changes()).containsExactly("systemctl start");
     assertThat(root.resolve("mark")).exists();
     assertThat(root.resolve("run")).isEmptyDirectory();
+  }
+
+  @Test
+  void aTargetThatCannotBeDemotedLeavesTheCommandsForTheOperator() throws IOException {
+    vm("paused (user)", ":");
+    drbd(ALONE.formatted("Primary"));
+    node.write("run/incoming", "");
+    node.with("role", "exit 1").with("systemd-run", ":").with("timeout", "shift; exec \"$@\"");
+
+    assertThat(run("end-receive")).endsWith("exit 1");
+    assertThat(root.resolve("run/unresolved"))
+        .content()
+        .contains("virsh destroy web; drbdadm secondary r0");
+    assertThat(root.resolve("run/incoming")).exists();
+    assertThat(node.calls())
+        .contains("timeout 60 virsh --quiet --connect qemu:///system destroy -- web");
+    assertThat(changes()).doesNotContain("--discard-my-data");
+    assertThat(node.calls()).anyMatch(call -> call.matches("systemd-run .* await-demotion"));
+  }
+
+  @Test
+  void theOperatorsDemotionEndsTheMigration() throws IOException {
+    drbd(ALONE.formatted("Primary"));
+    node.write("run/incoming", "");
+    node.with("sleep", "[ -e run/incoming ] && sed -i s,ro:Primary,ro:Secondary, proc/drbd");
+
+    assertThat(run("await-demotion")).isEmpty();
+    assertThat(node.calls()).containsOnlyOnce("sleep 1");
+    assertThat(root.resolve("run/incoming")).doesNotExist();
+  }
+
+  @Test
+  void theTargetReplacesItsMarkerByARename() throws IOException {
+    drbd("cs:Connected ro:Secondary/Primary ds:UpToDate/UpToDate C r-----");
+    Path former = Files.createLink(root.resolve("former"), root.resolve("mark"));
+    node.with("drbdsetup", "echo allow-two-primaries").with("flock", "exit 1").with("ss", ":");
+    node.with("role", "sed -i s,Connected,WFConnection, proc/drbd")
+        .with("sync", ":")
+        .with("mkdir", ":");
+
+    assertThat(run("receive")).contains("not in sync");
+    assertThat(root.resolve("mark")).content().startsWith("since ");
+    assertThat(former).isEmptyFile();
+  }
+
+  @Test
+  void aFailureOfDrbdadmDoesNotShowTheSharedSecret() throws IOException {
+    vm("running", ":");
+    drbd("cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----");
+    node.with(
+        "drbdadm", "[ $1 = sh-dev ] || { echo --shared-secret=hidden; exit 20; }; echo /dev/drbd0");
+
+    assertThat(run("send")).contains("--shared-secret=***").doesNotContain("hidden");
   }
 
   private void drbd(String state) throws IOException {

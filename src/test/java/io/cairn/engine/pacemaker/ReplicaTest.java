@@ -173,6 +173,35 @@ class ReplicaTest {
         .isEqualTo(isAvoided);
   }
 
+  @Test
+  void theTargetOfAnInterruptedMigrationDoesNotBanTheSource() throws Exception {
+    node.drbd(FROZEN);
+    node.write("run/cairn/migration/r0/incoming", "");
+    node.program("sleep", "sed -i s,ro:Primary,ro:Secondary, proc/drbd");
+    assertThat(promotion()).isEqualTo(1);
+    assertThat(node.calls()).containsExactly("sleep 0.5");
+  }
+
+  @Test
+  void aTargetThatKeepsTheMigratedVmBansTheSource() throws Exception {
+    node.drbd(FROZEN);
+    node.write("run/cairn/migration/r0/incoming", "");
+    node.program("sleep", "rm run/cairn/migration/r0/incoming");
+    assertThat(promotion()).isEqualTo(7);
+    assertThat(node.calls()).containsSubsequence("sleep 0.5", BAN);
+  }
+
+  /** Health checks are skipped while a resource of the node is suspended. */
+  @ParameterizedTest
+  @CsvSource({"Primary, s-----, 0", "Secondary, s-----, 1", "Primary, r-----, 1"})
+  void onlyAPrimaryCountsAsSuspended(String role, String flags, int exit) throws Exception {
+    node.drbd("cs:WFConnection ro:%s/Unknown ds:UpToDate/DUnknown C %s".formatted(role, flags));
+    node.write(
+        "usr/local/lib/cairn/ask.sh",
+        "resource=r0; . usr/local/lib/cairn/replica.sh; read_state; is_suspended");
+    assertThat(node.run("ask.sh")).isEqualTo(exit);
+  }
+
   private int promotion() throws Exception {
     return node.run("fence-peer.sh", "r0", "a", "b");
   }

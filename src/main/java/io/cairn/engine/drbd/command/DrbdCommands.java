@@ -3,10 +3,10 @@ package io.cairn.engine.drbd.command;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Command;
+import io.cairn.engine.step.DrbdShell;
 import io.cairn.engine.step.SecretFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.LayerName;
-import io.cairn.shell.Script;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -120,22 +120,7 @@ public final class DrbdCommands {
   }
 
   private static Command mark(LayerName resource, String before, String more) {
-    String mark = Units.holderMark(resource);
-    return Command.script(
-        Script.of(
-                """
-                @before@mkdir -p @directory@
-                cat > @marker@.new <<END
-                since $(date -u +%Y-%m-%dT%H:%M:%SZ)
-                @moreLines@END
-                sync @marker@.new
-                mv -f @marker@.new @marker@
-                sync @directory@""")
-            .withShell("marker", mark)
-            .withShell("directory", mark.substring(0, mark.lastIndexOf('/')))
-            .withShell("before", before)
-            .withShell("moreLines", more)
-            .text());
+    return Command.script(before + DrbdShell.writeMarker(Units.holderMark(resource), more));
   }
 
   public static Command unmark(LayerName resource) {

@@ -1,6 +1,7 @@
 package io.cairn.engine.drbd.command;
 
 import io.cairn.engine.drbd.state.DrbdPaths;
+import io.cairn.engine.step.DrbdShell;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.LayerName;
@@ -16,6 +17,7 @@ public final class NodeScript {
     return ManagedFile.whole(
             DrbdPaths.SCRIPT,
             Script.resource(NodeScript.class, "drbd.sh")
+                .withShell("masked", DrbdShell.MASKED)
                 .withShell("markerPrefix", marks)
                 .withShell("stateDirectory", DrbdPaths.ROLES)
                 .text())

@@ -13,13 +13,7 @@ former=cairn-$resource-former-end
 
 say() { printf '%s: %s\n' "$resource" "$*"; }
 
-# When drbdadm fails it shows the command that it ran, with the shared secret in it.
-masked() {
-  status=0
-  said=$("$@" 2>&1 < /dev/null) || status=$?
-  [ -z "$said" ] || printf '%s\n' "$said" | sed 's/--shared-secret=[^ ]*/--shared-secret=***/g' >&2
-  return "$status"
-}
+@masked@
 
 # The line of /proc/drbd: cs:CONNECTION ro:HERE/THERE ds:HERE/THERE ...; empty when it is down.
 state() {

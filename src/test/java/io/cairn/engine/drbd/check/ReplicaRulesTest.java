@@ -21,6 +21,8 @@ import io.cairn.graph.NodeName;
 import io.cairn.shell.Reply;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplicaRulesTest {
   private static final DrbdEngine ENGINE = new DrbdEngine();
@@ -90,6 +92,36 @@ class ReplicaRulesTest {
     assertThat(states(stack))
         .startsWith(
             "r0 n1 FAILED primary: UpToDate/UpToDate, connected, I/O suspended [DRBD-45, DRBD-26]");
+  }
+
+  /** The target of an interrupted live migration; only Pacemaker's fencing leaves it so. */
+  @ParameterizedTest
+  @CsvSource({
+    "automatic, WFConnection ro:Secondary/Unknown ds:UpToDate/DUnknown, false",
+    "automatic, Connected ro:Secondary/Primary ds:UpToDate/UpToDate, true",
+    "automatic, WFConnection ro:Primary/Unknown ds:UpToDate/DUnknown, true",
+    "manual, WFConnection ro:Secondary/Unknown ds:UpToDate/DUnknown, true"
+  })
+  void aDisconnectedSecondaryMayStaySuspended(String failover, String state, boolean isError) {
+    Stack stack =
+        Stack.file(
+                """
+                cluster: test
+                nodes:
+                  n1: { ssh: root@10.1.0.5, address: 10.0.254.1, fence: { ipmi: 10.1.9.1, user: u } }
+                  n2: { ssh: root@10.1.0.6, address: 10.0.254.2, fence: { ipmi: 10.1.9.2, user: u } }
+                layers:
+                  r0: { type: drbd, over: /dev/disk/by-id/virtio-store1 }
+                failover: %s
+                """
+                    .formatted(failover))
+            .with(ENGINE);
+    Nodes.built(ENGINE.plan(Nodes.blank().context()), stack);
+    stack
+        .node("n1")
+        .reply(DrbdFacts.PROC_PROBE, Nodes.proc("cs:" + state, 12).replace("r-----", "s-----"));
+
+    assertThat(codes(stack).contains("DRBD-45")).isEqualTo(isError);
   }
 
   @Test
