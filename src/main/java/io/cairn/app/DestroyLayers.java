@@ -37,6 +37,8 @@ public record DestroyLayers(Invocation invocation, boolean isDryRun) {
                     + why
                     + ". Nothing was changed.");
         case Destroy.Prospect.NotNamed(var missing) -> throw notNamed(missing);
+        case Destroy.Prospect.WrongDisk(var why) ->
+            throw new UserException(why + " Nothing was changed.");
         case Destroy.Prospect.Unnamed(var undeclared) ->
             throw new UserException(
                 "these layers contain objects that the cluster file does not declare: "

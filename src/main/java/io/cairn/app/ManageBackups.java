@@ -8,7 +8,9 @@ import io.cairn.cluster.edit.FromEdit;
 import io.cairn.engine.Context;
 import io.cairn.engine.StoredBackup;
 import io.cairn.engine.backup.BackupOperations;
+import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.VmDisks;
 import io.cairn.plan.Plan;
 import java.util.List;
 import java.util.Optional;
@@ -36,15 +38,28 @@ public record ManageBackups(Invocation invocation, Optional<String> layer) {
   public List<StoredBackup> list() {
     try (Session session = invocation.reading()) {
       return BackupRepository.of(session).backups().stream()
-          .filter(backup -> layer.map(backup.layer().text()::equals).orElse(true))
+          .filter(backup -> layer.map(name -> isOf(backup, name, session.cluster())).orElse(true))
           .toList();
     }
+  }
+
+  /** Whether the backup is of the layer of that name, or of one of its further disks. */
+  private static boolean isOf(StoredBackup backup, String name, Cluster cluster) {
+    return backup.layer().text().equals(name)
+        || Optional.ofNullable(cluster.layers().get(backup.layer()))
+            .flatMap(volume -> VmDisks.userOf(volume, cluster))
+            .filter(vm -> vm.name().text().equals(name))
+            .isPresent();
   }
 
   private Result forLayers(String verb, BiFunction<List<Layer>, Context, Plan> work) {
     try (Session session = invocation.changing("cairn backup " + verb)) {
       BackupRepository repository = BackupRepository.of(session);
-      List<Layer> layers = layer.map(repository::layer).map(List::of).orElseGet(repository::layers);
+      List<Layer> layers =
+          layer
+              .map(repository::layer)
+              .map(named -> BackupOperations.withDisks(named, session.cluster()))
+              .orElseGet(repository::layers);
       Context context = session.survey();
       List<Layer> unprepared = layers.stream().filter(each -> awaitsApply(each, context)).toList();
       for (Layer each : unprepared) {

@@ -6,9 +6,11 @@ import io.cairn.app.session.Approval;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.engine.Context;
+import io.cairn.engine.StoredBackup;
 import io.cairn.engine.backup.BackupOperations;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.VmDisks;
 import io.cairn.operate.InPlaceRestore;
 import io.cairn.plan.Plan;
 import java.util.List;
@@ -33,6 +35,7 @@ public record RestoreBackup(Invocation invocation, String id) {
     }
     try (Session session = invocation.changing("cairn backup restore " + name)) {
       Layer layer = BackupRepository.of(session).layer(name);
+      warnOfFurtherDisks(layer, session);
       NodeName node =
           BackupOperations.activeOn(layer, session.survey()).stream()
               .findFirst()
@@ -47,6 +50,11 @@ public record RestoreBackup(Invocation invocation, String id) {
     try (Session session = invocation.changing("cairn backup restore " + name)) {
       BackupRepository repository = BackupRepository.of(session);
       Context context = session.survey();
+      if (id.equals("latest")) {
+        showLatestOfDisks(session.layer(name), repository);
+      } else {
+        warnOfFurtherDisks(session.layer(name), session);
+      }
       return run(
           InPlaceRestore.of(session.layer(name), id, context, repository::backups),
           new Approval.Named(name, invocation.yes(), destroy),
@@ -67,6 +75,43 @@ public record RestoreBackup(Invocation invocation, String id) {
           InPlaceRestore.ofAll(BackupRepository.of(session).layers(), session.survey()),
           new Approval.Named(session.cluster().name().text(), invocation.yes(), destroy),
           session);
+    }
+  }
+
+  /** The latest backups of a VM's disks may be days apart. */
+  private static void showLatestOfDisks(Layer vm, BackupRepository repository) {
+    Session session = repository.session();
+    List<Layer> further = VmDisks.further(vm, session.cluster());
+    if (further.isEmpty()) {
+      return;
+    }
+    List<Layer> restored = BackupOperations.withDisks(vm, session.cluster());
+    List<StoredBackup> backups = repository.backups();
+    for (Layer disk : restored) {
+      backups.reversed().stream()
+          .filter(backup -> backup.layer().equals(disk.name()) && backup.isComplete())
+          .findFirst()
+          .ifPresent(
+              backup ->
+                  session.say(
+                      "The latest backup of %s is of %s.".formatted(disk.name(), backup.begun())));
+    }
+    further.stream()
+        .filter(disk -> !restored.contains(disk))
+        .forEach(
+            disk ->
+                session
+                    .reporter()
+                    .warn(disk.name() + " is not backed up, and keeps its present data."));
+  }
+
+  private static void warnOfFurtherDisks(Layer layer, Session session) {
+    for (Layer disk : VmDisks.further(layer, session.cluster())) {
+      session
+          .reporter()
+          .warn(
+              "this restores only the boot disk of %s. Its disk %s is restored under its own name."
+                  .formatted(layer.name(), disk.name()));
     }
   }
 

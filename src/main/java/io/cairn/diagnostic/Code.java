@@ -170,6 +170,9 @@ public enum Code implements MessageCode {
   KVM_BOOTED_WITHOUT_XEN("KVM-05", "Node was booted without Xen"),
   KVM_IMAGE_NEEDS_HVM("KVM-06", "Xen cannot boot this image without hardware virtualization"),
   KVM_WRITABLE_DIRECTORY("KVM-07", "Users of the node can replace disks of virtual machines"),
+  KVM_FIRMWARE_CHANGES("KVM-08", "Firmware of an existing virtual machine changes"),
+  KVM_DISK_STILL_ATTACHED("KVM-09", "Volume is still a disk of a running virtual machine"),
+  KVM_BOOT_DISK_CHANGES("KVM-10", "Further disk of a virtual machine is declared as its boot disk"),
 
   LVM_NO_ANSWER("LVM-01", "LVM does not answer"),
   LVM_DUPLICATE_PV("LVM-02", "Duplicate physical volume"),

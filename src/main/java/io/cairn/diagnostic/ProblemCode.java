@@ -136,6 +136,8 @@ public enum ProblemCode implements MessageCode {
   GROUP_WITHOUT_DEVICES("FILE-118", MEANING, "New volume group without physical volumes"),
   EXISTING_KEY_CONFLICT("FILE-120", MEANING, "Key does not go with the value of 'existing'"),
   MACHINE_ON_EXISTING("FILE-121", MEANING, "Virtual machine directly on an existing device"),
+  VM_DISKS("FILE-165", MEANING, "Unsupported list of disks for a virtual machine"),
+  VM_DISKS_APART("FILE-166", MEANING, "Disks of a virtual machine do not fail over together"),
   EXISTING_KEY_MISSING("FILE-122", MEANING, "Key is required with this value of 'existing'"),
 
   CASE_ONLY("FILE-70", WARNING, "Names that differ only in case"),
@@ -148,6 +150,8 @@ public enum ProblemCode implements MessageCode {
   BESIDE_CACHE("FILE-77", WARNING, "Volume may be allocated on a cache device"),
   ENCODED_COMMENT("FILE-78", WARNING, "Comment is not UTF-8"),
   BACKUP_BESIDE_DATA("FILE-104", WARNING, "Backup repository inside the cluster"),
+  VM_DISKS_BACKUP("FILE-167", WARNING, "Disks of a virtual machine are backed up separately"),
+  UEFI_INSTALLER("FILE-168", WARNING, "Nothing checks that a UEFI guest boots from its disk"),
   NOT_ROOT("FILE-79", NOTE, "SSH user is not root"),
   BMC_ON_LINK("FILE-88", NOTE, "Fencing depends on the nodes' only network"),
   ONE_FENCE_DEVICE(

@@ -444,7 +444,8 @@ public sealed interface Layer {
   }
 
   /**
-   * A virtual machine. Its disk is the device below, or a file in the file system below.
+   * A virtual machine. Its disks are the devices below ({@link VmDisks}), or a file in a file
+   * system.
    *
    * @param by the hypervisor
    * @param image {@code distribution/release}, or the absolute path of a disk image on the node
@@ -457,6 +458,7 @@ public sealed interface Layer {
       LayerName name,
       Below over,
       VmType by,
+      Firmware firmware,
       String image,
       Optional<Size> size,
       Size memory,

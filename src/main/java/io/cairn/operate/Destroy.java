@@ -1,14 +1,17 @@
 package io.cairn.operate;
 
 import io.cairn.engine.Context;
+import io.cairn.engine.machine.DiskListRules;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.VmDisks;
 import io.cairn.plan.Plan;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -23,6 +26,9 @@ public final class Destroy {
 
     /** A refusal: these layers hold data or depend on a removed layer, and were not named. */
     record NotNamed(List<LayerName> missing) implements Prospect {}
+
+    /** A refusal: a disk of a VM would be wiped that the operator did not mean. */
+    record WrongDisk(String why) implements Prospect {}
 
     /** A refusal: these undeclared objects would be removed too. */
     record Unnamed(Set<String> what) implements Prospect {}
@@ -54,6 +60,17 @@ public final class Destroy {
     if (!missing.isEmpty()) {
       return new Prospect.NotNamed(missing);
     }
+    for (Layer layer : going) {
+      if (layer instanceof Layer.Machine vm) {
+        Optional<String> why =
+            new DiskListRules(vm, context)
+                .refusalToOverwrite()
+                .or(() -> stillAttached(vm, covered, named, cluster));
+        if (why.isPresent()) {
+          return new Prospect.WrongDisk(why.get());
+        }
+      }
+    }
     Set<String> unnamed = new TreeSet<>();
     going.forEach(
         layer -> unnamed.addAll(context.engines().of(layer).undeclaredIn(layer, context)));
@@ -66,6 +83,21 @@ public final class Destroy {
       plan = plan.then(Plan.of(context.engines().of(layer).destroy(layer, context)));
     }
     return new Prospect.Possible(topDown, plan);
+  }
+
+  /** Naming a further disk is no consent to wipe the boot disk. */
+  private static Optional<String> stillAttached(
+      Layer layer, Set<Layer> covered, Set<LayerName> named, Cluster cluster) {
+    return VmDisks.further(layer, cluster).stream()
+        .filter(covered::contains)
+        .filter(_ -> !named.contains(layer.name()))
+        .filter(_ -> !covered.contains(cluster.lowerLayers(layer).getFirst()))
+        .findFirst()
+        .map(
+            disk ->
+                ("%2$s is a disk of %1$s, which would be destroyed too. To keep the VM, first remove"
+                        + " %2$s from its 'over', and apply. To destroy both, name both.")
+                    .formatted(layer.name(), disk.name()));
   }
 
   /** Whether the layer is declared in the file under its own name. */

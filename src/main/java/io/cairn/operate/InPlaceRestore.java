@@ -3,9 +3,11 @@ package io.cairn.operate;
 import io.cairn.engine.Context;
 import io.cairn.engine.StoredBackup;
 import io.cairn.engine.backup.BackupOperations;
+import io.cairn.engine.machine.DiskListRules;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.VmDisks;
 import io.cairn.plan.Plan;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -54,7 +56,7 @@ public final class InPlaceRestore {
 
   /**
    * Restores one layer: one with its own backup, or a container or VM in a file system that has
-   * one.
+   * one. The latest backup of a VM includes those of its further disks.
    *
    * @param id the backup's id, or {@code latest}
    * @param backups the repository's backups; queried only if they determine the node
@@ -62,7 +64,11 @@ public final class InPlaceRestore {
   public static Prospect of(
       Layer layer, String id, Context context, Supplier<List<StoredBackup>> backups) {
     return new InPlaceRestore(context, backups)
-        .plan(List.of(layer), id)
+        .plan(
+            id.equals("latest")
+                ? BackupOperations.withDisks(layer, context.cluster())
+                : List.of(layer),
+            id)
         .orElseGet(() -> refused(layer));
   }
 
@@ -86,6 +92,13 @@ public final class InPlaceRestore {
 
   private Optional<Prospect> plan(List<Layer> layers, String id) {
     for (Layer layer : layers) {
+      Optional<String> refusal =
+          layer instanceof Layer.Machine vm
+              ? new DiskListRules(vm, context).refusalToOverwrite()
+              : Optional.empty();
+      if (refusal.isPresent()) {
+        return refusal.map(Prospect.Refused::new);
+      }
       List<NodeName> nodes = nodes(layer, id);
       if (nodes.isEmpty()) {
         return Optional.of(new Prospect.Refused(layer.name() + " is not active on any node."));
@@ -153,6 +166,9 @@ public final class InPlaceRestore {
       if (layer instanceof Layer.Machine) {
         uses.add(new Use(layer, node));
       }
+      VmDisks.userOf(layer, context.cluster())
+          .filter(context.cluster().bottomUpOn(node)::contains)
+          .ifPresent(vm -> uses.add(new Use(vm, node)));
       context.cluster().above(layer).stream()
           .filter(Layer.Export.class::isInstance)
           .flatMap(target -> context.cluster().upFrom(target).stream())

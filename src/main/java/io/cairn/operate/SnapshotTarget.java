@@ -2,12 +2,14 @@ package io.cairn.operate;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.Workload;
+import io.cairn.engine.lvm.VolumeSnapshots;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystemFormat;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.VmDisks;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The objects that a snapshot of a layer is taken of. */
 sealed interface SnapshotTarget {
@@ -25,18 +28,33 @@ sealed interface SnapshotTarget {
   /**
    * LVM volumes, with all layers over them.
    *
+   * @param further the further disks of a VM, on each of those nodes
    * @param resources the DRBD resources that these volumes back, lowest first
    */
-  record Volumes(SequencedMap<NodeName, Layer> byNode, List<Layer.Drbd> resources)
+  record Volumes(
+      SequencedMap<NodeName, Layer> byNode, List<Layer> further, List<Layer.Drbd> resources)
       implements SnapshotTarget {
     public Volumes {
       byNode = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(byNode));
+      further = List.copyOf(further);
       resources = List.copyOf(resources);
     }
 
     /** The volumes, each once. */
     Set<Layer> all() {
-      return new LinkedHashSet<>(byNode.values());
+      Set<Layer> all = new LinkedHashSet<>(byNode.values());
+      all.addAll(further);
+      return all;
+    }
+
+    /** The snapshots of each volume on each of its nodes. */
+    List<VolumeSnapshots> each(Context context) {
+      return byNode.entrySet().stream()
+          .flatMap(
+              first ->
+                  Stream.concat(Stream.of(first.getValue()), further.stream())
+                      .map(volume -> new VolumeSnapshots(volume, first.getKey(), context)))
+          .toList();
     }
   }
 
@@ -53,6 +71,7 @@ sealed interface SnapshotTarget {
               : below(fileSystem, context);
       case Layer.Drbd resource -> replicas(resource, cluster);
       case Layer.Volume _ -> ofVolume(layer, context);
+      case Layer.Machine vm when !VmDisks.further(vm, cluster).isEmpty() -> allDisks(vm, context);
       case Layer.Top top ->
           context
               .engines()
@@ -63,6 +82,17 @@ sealed interface SnapshotTarget {
       case Layer _ ->
           nothing(layer.name() + " is of type " + layer.type() + ", which has no snapshots.");
     };
+  }
+
+  private static SnapshotTarget allDisks(Layer.Machine vm, Context context) {
+    Cluster cluster = context.cluster();
+    SnapshotTarget boot = ofVolume(cluster.lowerLayers(vm).getFirst(), context);
+    if (!(boot instanceof Volumes volumes)) {
+      return boot;
+    }
+    SequencedMap<NodeName, Layer> byNode = new LinkedHashMap<>(volumes.byNode());
+    byNode.keySet().retainAll(cluster.nodesOf(vm));
+    return new Volumes(byNode, VmDisks.further(vm, cluster), List.of());
   }
 
   private static SnapshotTarget nothing(String why) {
@@ -110,7 +140,7 @@ sealed interface SnapshotTarget {
         ? new Nothing(
             volume.name() + " is not active on any node.",
             "See 'cairn status'; 'cairn apply' starts stopped layers.")
-        : new Volumes(byNode, List.of());
+        : new Volumes(byNode, List.of(), List.of());
   }
 
   private static SnapshotTarget replicas(Layer.Drbd resource, Cluster cluster) {
@@ -133,7 +163,7 @@ sealed interface SnapshotTarget {
     cluster.nodes().keySet().stream()
         .filter(byNode::containsKey)
         .forEach(node -> ordered.put(node, byNode.get(node)));
-    return new Volumes(ordered, resources);
+    return new Volumes(ordered, List.of(), resources);
   }
 
   private static Optional<Layer> layerBelow(Layer.Drbd resource, NodeName node, Cluster cluster) {

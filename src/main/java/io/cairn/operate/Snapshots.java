@@ -75,8 +75,7 @@ public final class Snapshots {
   }
 
   private Stream<VolumeSnapshots> volumes(SnapshotTarget.Volumes volumes) {
-    return volumes.byNode().entrySet().stream()
-        .map(each -> new VolumeSnapshots(each.getValue(), each.getKey(), context));
+    return volumes.each(context).stream();
   }
 
   /**

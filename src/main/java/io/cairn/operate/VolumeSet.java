@@ -47,9 +47,7 @@ record VolumeSet(SnapshotTarget.Volumes volumes, Context context) {
   }
 
   private List<VolumeSnapshots> each() {
-    return volumes.byNode().entrySet().stream()
-        .map(one -> new VolumeSnapshots(one.getValue(), one.getKey(), context))
-        .toList();
+    return volumes.each(context);
   }
 
   /** Everything over the volumes, bottom up. */

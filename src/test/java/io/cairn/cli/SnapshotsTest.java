@@ -107,6 +107,24 @@ class SnapshotsTest {
   }
 
   @Test
+  void allDisksOfAVmAreTakenWhileItIsPaused() throws IOException {
+    Context context =
+        AlteredCase.withLayer(
+            AlteredCase.withReply(
+                recorded("lvm/applied"), "n1", "machine:run:web", _ -> "state running"),
+            Path.of("src/test/resources/cases/plan/lvm/applied"),
+            "web: { type: kvm, over: [DRBDLV1, plain], image: debian/13 }");
+    Layer web = context.cluster().layer(new LayerName("web"));
+
+    assertThat(ids(possible(new Snapshots(context).create(web, NEW, WHOLE)).plan()))
+        .containsExactly(
+            "DRBDLV1/hold@n1",
+            "DRBDLV1/snapshot-new@n1",
+            "plain/snapshot-new@n1",
+            "DRBDLV1/let-go@n1");
+  }
+
+  @Test
   void listsEachOnceWhateverLayerIsNamed() {
     List<Snapshot> ofResource = snapshots().of(layer("r0"));
     assertThat(ofResource).hasSize(9).isEqualTo(snapshots().of(layer("DRBDLV1")));

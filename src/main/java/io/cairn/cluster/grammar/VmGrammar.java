@@ -3,6 +3,7 @@ package io.cairn.cluster.grammar;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
+import io.cairn.graph.Firmware;
 import io.cairn.graph.GuestNic;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
@@ -82,8 +83,8 @@ final class VmGrammar {
           "A VM's disk is a dedicated block device or an image file.",
           Form.of(
               LayerGrammar.typeKey("kvm"),
-              LayerGrammar.over(
-                  "The volume or DRBD resource that is the VM's disk, or the file system that holds its image file.",
+              LayerGrammar.overSeveral(
+                  "The volume or DRBD resource that is the VM's disk, or the file system that holds its image file. A list of volumes gives the VM several disks, and it boots from the first.",
                   "r0"),
               Key.required(
                   "image",
@@ -96,6 +97,12 @@ final class VmGrammar {
                   "the size of the image",
                   "Over a file system: the virtual size of the disk. The image file is sparse, and cannot shrink.",
                   "20G"),
+              Key.optional(
+                  "firmware",
+                  Shape.Choice.of("bios", "uefi"),
+                  "bios",
+                  "The firmware. With `uefi` there is no Secure Boot, and the UEFI variables are reset at each start: the disk needs the boot loader `EFI/BOOT/BOOTX64.EFI`.",
+                  "uefi"),
               MEMORY_KEY,
               CPUS,
               NETWORK,
@@ -120,6 +127,7 @@ final class VmGrammar {
               List.of(
                   "A local volume that exists on several nodes: the VM would run twice.",
                   "A `size` for a disk that is a block device.",
+                  "Several disks, unless they are volumes that are all local, or all over one DRBD resource.",
                   "A device that holds anything other than a partitioned disk.",
                   "An image that is larger than the device.",
                   "An existing VM of the same name that Cairn did not define."),
@@ -178,6 +186,9 @@ final class VmGrammar {
         name,
         over,
         by,
+        layer.word("firmware").filter(word -> word.text().equals("uefi")).isPresent()
+            ? Firmware.UEFI
+            : Firmware.BIOS,
         FieldValues.text(layer, "image"),
         FieldValues.size(layer, "size"),
         FieldValues.size(layer, "memory").orElseGet(() -> Size.parse(MEMORY).orElseThrow()),

@@ -34,6 +34,7 @@ final class AdviceChecks {
   void run() {
     draft.layers().forEach(this::noPrefer);
     new CapacityChecks(draft, stack, problems).advise();
+    new VmChecks(draft, problems).advise();
     users();
     NetworkChecks.unused(draft).forEach(this::unused);
     sameInterface();

@@ -115,6 +115,7 @@ final class ArrayChecks {
                 .because(
                     "Layers over a DRBD resource fail over with it, but an array or another resource cannot move."));
       } else if (isOneOfSeveral(layer)
+          && offer != ProvidedKind.MACHINE // VmDiskChecks
           && !(offer == ProvidedKind.SERVICE && areOver(replica, grounds))) {
         problems.add(
             problems

@@ -26,6 +26,10 @@ record BackupChecks(Draft draft, DraftStack stack, Problems problems) {
   /** Reports the warnings; only for a file without errors. */
   void advise(Value.Fields backup) {
     stack.bottomUp().stream()
+        .filter(name -> Draft.type(draft.layer(name)).offers() == ProvidedKind.MACHINE)
+        .filter(name -> !isDenied(name))
+        .forEach(this::separateDisks);
+    stack.bottomUp().stream()
         .filter(
             name ->
                 Draft.type(draft.layer(name)).offers() == ProvidedKind.SHARED && !isLeftOut(name))
@@ -40,6 +44,25 @@ record BackupChecks(Draft draft, DraftStack stack, Problems problems) {
                             "Each file is read as it is at that moment: files that belong together, as those of a database, may not match after a restore.")
                         .correct(
                             "create a dump first, with 'before-backup'; or set 'backup: false'")));
+  }
+
+  private void separateDisks(String vm) {
+    Value.Fields layer = draft.layer(vm);
+    List<String> disks =
+        layer.value("over").filter(Value.Words.class::isInstance).stream()
+            .flatMap(over -> Draft.words(over).stream())
+            .map(Value.Word::text)
+            .filter(disk -> !isLeftOut(disk))
+            .toList();
+    if (disks.size() > 1) {
+      problems.add(
+          problems
+              .at(ProblemCode.VM_DISKS_BACKUP, layer.spot("over"))
+              .saw("'%s' with the disks %s".formatted(vm, String.join(", ", disks)), "")
+              .because(
+                  "Each disk is backed up from a snapshot of its own, at another moment. Data that spans disks, such as a volume group in the guest or a database with a separate log, may not be restorable.")
+              .correct("keep such data on one disk, or dump it in the guest"));
+    }
   }
 
   private boolean holds(String layer, String path) {
@@ -112,12 +135,15 @@ record BackupChecks(Draft draft, DraftStack stack, Problems problems) {
   }
 
   private boolean isLeftOut(String name) {
+    return isDenied(name) || DraftStack.lower(draft, name).stream().anyMatch(this::isLeftOut);
+  }
+
+  private boolean isDenied(String name) {
     return draft
-            .layer(name)
-            .word("backup")
-            .filter(word -> !FieldValues.isTrue(word.text()))
-            .isPresent()
-        || DraftStack.lower(draft, name).stream().anyMatch(this::isLeftOut);
+        .layer(name)
+        .word("backup")
+        .filter(word -> !FieldValues.isTrue(word.text()))
+        .isPresent();
   }
 
   private void notInside(Value.Word to, String name) {

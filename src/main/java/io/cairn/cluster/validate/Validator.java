@@ -39,6 +39,7 @@ public final class Validator {
     new ReadyChecks(draft, problems).run();
     new YieldChecks(draft, stack, problems).run();
     new VmChecks(draft, problems).run();
+    new VmDiskChecks(draft, stack, problems).run();
     new SharedChecks(draft, problems).run();
     new GlusterChecks(draft, stack, problems).run();
     new FenceChecks(draft, stack, problems).run();

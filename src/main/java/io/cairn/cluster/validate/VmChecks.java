@@ -1,6 +1,7 @@
 package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.Draft;
+import io.cairn.cluster.grammar.FieldValues;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
@@ -33,6 +34,28 @@ final class VmChecks {
                 nics(name, layer);
               }
             });
+  }
+
+  /** Reports the warnings; only for a file without errors. */
+  void advise() {
+    draft.layers().forEach(this::uefiInstaller);
+  }
+
+  private void uefiInstaller(String name, Value.Fields layer) {
+    layer
+        .word("firmware")
+        .filter(firmware -> firmware.text().equals("uefi") && layer.omits("ready"))
+        .filter(_ -> FieldValues.text(layer, "image").endsWith(".iso"))
+        .ifPresent(
+            firmware ->
+                problems.add(
+                    problems
+                        .at(ProblemCode.UEFI_INSTALLER, firmware.at())
+                        .saw("'" + name + "' with UEFI and an installer ISO, and no 'ready'", "")
+                        .because(
+                            "The boot entry that an installer creates is lost at the next start. Without EFI/BOOT/BOOTX64.EFI on its disk the VM then boots the installer again, and still counts as healthy.")
+                        .correct(
+                            "let the installer use the removable media path; after the installation, add 'ready'")));
   }
 
   private void nics(String name, Value.Fields layer) {

@@ -8,13 +8,15 @@ import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.Mobility;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.VmDisks;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * A layer with a backup of its own: a file system with all its contents, the disk of a VM, or a
- * volume that is unused or exported by iSCSI.
+ * A layer with a backup of its own: a file system with all its contents, the boot disk of a VM, or
+ * a volume that is unused, exported by iSCSI, or a further disk of a VM.
  */
 record BackupItem(Layer layer) {
   /** The items among the layers, except those that the file excludes. */
@@ -35,8 +37,10 @@ record BackupItem(Layer layer) {
       case Layer.GlusterMount _ -> true;
       case Layer.Machine machine -> !(below(machine, cluster) instanceof Layer.FileSystem);
       case Layer.Volume _, Layer.Drbd _ ->
-          cluster.above(layer).stream()
-              .allMatch(upper -> upper instanceof Layer.Address || upper instanceof Layer.Export);
+          VmDisks.userOf(layer, cluster).isPresent()
+              || cluster.above(layer).stream()
+                  .allMatch(
+                      upper -> upper instanceof Layer.Address || upper instanceof Layer.Export);
       case Layer _ -> false;
     };
   }
@@ -45,9 +49,18 @@ record BackupItem(Layer layer) {
     return cluster.lowerLayers(layer).getFirst();
   }
 
-  /** Whether the file excludes the layer, or a layer below it. */
+  /**
+   * Whether the file excludes the layer, or a layer below it. Excluding a VM excludes all its
+   * disks; excluding one disk does not exclude the others.
+   */
   static boolean isLeftOut(Layer layer, Cluster cluster, Backup backup) {
-    return cluster.downFrom(layer).stream().map(Layer::name).anyMatch(backup.without()::contains);
+    return Stream.of(
+            Stream.of(layer),
+            VmDisks.userOf(layer, cluster).stream(),
+            VmDisks.lowerWithoutFurther(layer, cluster).stream()
+                .flatMap(lower -> cluster.downFrom(lower).stream()))
+        .flatMap(layers -> layers.map(Layer::name))
+        .anyMatch(backup.without()::contains);
   }
 
   /** A cluster file may put the repository on a shared file system (FILE-104). */
@@ -127,7 +140,7 @@ record BackupItem(Layer layer) {
     return switch (layer) {
       case Layer.FileSystem fileSystem -> fileSystem.mount();
       case Layer.GlusterMount gluster -> gluster.mount();
-      case Layer.Machine machine -> context.deviceBelow(machine, node).text();
+      case Layer.Machine machine -> context.devicesBelow(machine, node).getFirst().text();
       default -> context.device(layer, node).text();
     };
   }

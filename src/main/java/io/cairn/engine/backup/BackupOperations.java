@@ -18,6 +18,7 @@ import io.cairn.graph.DevicePath;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.VmDisks;
 import io.cairn.shell.Shell;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -80,6 +81,14 @@ public final class BackupOperations {
   /** Whether the layer has a backup of its own, unless the file excludes it. */
   public static boolean isOne(Layer layer, Cluster cluster) {
     return BackupItem.isOne(layer, cluster);
+  }
+
+  /** The layer, and for a VM those of its further disks that are backed up. */
+  public static List<Layer> withDisks(Layer layer, Cluster cluster) {
+    List<Layer> saved = cluster.backup().map(backup -> all(cluster, backup)).orElse(List.of());
+    return Stream.concat(
+            Stream.of(layer), VmDisks.further(layer, cluster).stream().filter(saved::contains))
+        .toList();
   }
 
   /** Whether the node has this version's backup script. */

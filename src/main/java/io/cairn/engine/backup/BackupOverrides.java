@@ -6,6 +6,7 @@ import io.cairn.engine.Workload;
 import io.cairn.graph.Backup;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.VmDisks;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -58,11 +59,15 @@ record BackupOverrides(Context context, Backup backup) {
       variables.put("untried", item.isTriedWeekly(backup) ? "" : "yes");
     } else {
       variables.put("trial", trial(List.of(layer)));
+      Layer user =
+          VmDisks.userOf(layer, context.cluster())
+              .filter(context.cluster().bottomUpOn(node)::contains)
+              .orElse(layer);
       context
           .engines()
-          .of(layer, Quiescable.class)
-          .flatMap(engine -> engine.quiesceHooks(layer, node, context))
-          .filter(_ -> layer instanceof Layer.Machine)
+          .of(user, Quiescable.class)
+          .flatMap(engine -> engine.quiesceHooks(user, node, context))
+          .filter(_ -> user instanceof Layer.Machine)
           .ifPresent(
               still -> {
                 variables.put("hold", still.hold());

@@ -56,8 +56,9 @@ record SnapshotSpace(Context context, Backup backup, NodeName node) {
           when files.format() == FileSystemFormat.BTRFS
               || files.format() == FileSystemFormat.GFS2 ->
           Stream.of();
-      case Layer.FileSystem _, Layer.Drbd _, Layer.Machine _ ->
-          below(layer).flatMap(this::thickVolumes);
+      // further disks have backups of their own
+      case Layer.Machine _ -> below(layer).limit(1).flatMap(this::thickVolumes);
+      case Layer.FileSystem _, Layer.Drbd _ -> below(layer).flatMap(this::thickVolumes);
       case Layer _ -> Stream.of();
     };
   }

@@ -80,7 +80,12 @@ public record Probe(
 
   /** Like {@link #pathBelow}, as a shell word; for a renamed volume, whichever path exists. */
   public static String wordBelow(Layer layer, NodeName node, Cluster cluster) {
-    String path = Shell.quote(pathBelow(layer, node, cluster));
+    return word(cluster.below(layer, node), node, cluster);
+  }
+
+  /** Like {@link #wordBelow}, for one of several backings of a layer. */
+  public static String word(Below.Ground ground, NodeName node, Cluster cluster) {
+    String path = Shell.quote(path(ground, node, cluster));
     return FormerNames.on(node, cluster).all().stream()
         .filter(former -> Shell.quote(former.to().text()).equals(path))
         .findFirst()

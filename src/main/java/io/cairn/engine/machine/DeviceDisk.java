@@ -10,6 +10,7 @@ import io.cairn.graph.Below;
 import io.cairn.graph.DevicePath;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.VmDisks;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
@@ -17,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A block device that is a VM's whole disk. */
+/** A block device that is a VM's boot disk. */
 record DeviceDisk(Layer.Machine layer, NodeName node, DevicePath device, Context context)
     implements VmDisk {
   private static final String HAS_PARTITIONS =
@@ -44,6 +45,10 @@ record DeviceDisk(Layer.Machine layer, NodeName node, DevicePath device, Context
 
   @Override
   public String source() {
+    return source(device);
+  }
+
+  static String source(DevicePath device) {
     return """
         <disk type='block' device='disk'>
               <driver name='qemu' type='raw' cache='none' io='native' discard='unmap'/>
@@ -54,12 +59,16 @@ record DeviceDisk(Layer.Machine layer, NodeName node, DevicePath device, Context
   /** The current or planned size of the device. */
   @Override
   public Optional<Size> size() {
-    return context.sizeGrown(context.cluster().below(layer, node), node);
+    return context.sizeGrown(ground(), node);
   }
 
   @Override
   public String measured() {
     return "blockdev --getsize64 " + quoted();
+  }
+
+  private Below.Ground ground() {
+    return new VmDisks(layer, context.cluster()).boot(node);
   }
 
   private String quoted() {
@@ -75,7 +84,7 @@ record DeviceDisk(Layer.Machine layer, NodeName node, DevicePath device, Context
   public List<Guard> isTheOneMeant() {
     List<Guard> guards = new ArrayList<>();
     guards.add(Guard.that(device + " is a block device", "[ -b " + quoted() + " ]"));
-    if (context.cluster().below(layer, node) instanceof Below.OnLayer(var name)
+    if (ground() instanceof Below.OnLayer(var name)
         && context.cluster().layer(name) instanceof Layer.Drbd drbd) {
       guards.add(Guard.isDeviceOf(drbd.name(), device));
       guards.add(Guard.isPrimary(drbd.name()));

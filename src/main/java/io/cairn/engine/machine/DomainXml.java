@@ -4,6 +4,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.GuestNic;
 import io.cairn.graph.Layer;
 import io.cairn.shell.Script;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /**
@@ -12,10 +13,11 @@ import java.util.stream.Collectors;
  * <p>Names, paths and interfaces are not escaped: their types allow no character that has a meaning
  * in XML.
  *
- * @param disk the VM's disk on that node
+ * @param disk the VM's boot disk on that node
  * @param hasKvm whether that node has KVM; otherwise QEMU emulates the CPU
  */
-record DomainXml(Layer.Machine layer, Cluster cluster, VmDisk disk, boolean hasKvm) {
+record DomainXml(
+    Layer.Machine layer, Cluster cluster, VmDisk disk, List<FurtherDisk> further, boolean hasKvm) {
   /**
    * Needed even for a headless VM: Debian 13's cloud image uses GRUB's terminal gfxterm (package
    * grub-cloud-amd64), and without a video device it hangs at "Booting Debian GNU/Linux".
@@ -42,7 +44,7 @@ record DomainXml(Layer.Machine layer, Cluster cluster, VmDisk disk, boolean hasK
               <vcpu>@cpus@</vcpu>
               <os>
                 <type arch='x86_64' machine='q35'>hvm</type>
-                <boot dev='hd'/>
+            @loader@    <boot dev='hd'/>
             @bootCd@  </os>
               <features>
                 <acpi/>
@@ -59,7 +61,7 @@ record DomainXml(Layer.Machine layer, Cluster cluster, VmDisk disk, boolean hasK
                   <target dev='vdb' bus='virtio'/>
                   <readonly/>
                 </disk>
-            @display@@nic@    <serial type='pty'/>
+            @further@@display@@nic@    <serial type='pty'/>
                 <console type='pty'/>
                 <channel type='unix'>
                   <target type='virtio' name='org.qemu.guest_agent.0'/>
@@ -77,6 +79,9 @@ record DomainXml(Layer.Machine layer, Cluster cluster, VmDisk disk, boolean hasK
         .withShell("cpus", layer.cpus())
         .withShell("cpuMode", hasKvm ? "  <cpu mode='host-passthrough'/>\n" : "")
         .withShell("disk", disk.source())
+        .withShell("loader", Ovmf.elements(layer))
+        .withShell(
+            "further", further.stream().map(FurtherDisk::element).collect(Collectors.joining()))
         .withShell("seed", new VmPaths(layer).seed())
         .withShell("nic", layer.nics().stream().map(this::nic).collect(Collectors.joining()))
         .withShell("seedDigest", new CloudInitSeed(layer, cluster).digest())

@@ -6,6 +6,7 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,8 +32,8 @@ sealed interface Hypervisor permits Libvirt, Xen {
   /** The path of the VM's definition. */
   String path();
 
-  /** The definition, for that disk and the node's facts. */
-  ManagedFile definition(VmDisk disk, VmFacts seen, Context context);
+  /** The definition, for that node and its facts. */
+  ManagedFile definition(NodeName node, VmFacts seen, Context context);
 
   /** Loads the definition, unless the hypervisor reads it at each start. */
   List<Command> define();
@@ -57,8 +58,8 @@ sealed interface Hypervisor permits Libvirt, Xen {
 
   /**
    * Shell that prints what {@link VmFacts} reads: {@code defined ID}, {@code autostart yes}, {@code
-   * processor yes}, {@code state WORD}; for KVM {@code cpu CHECKSUM}; for Xen {@code hvm no},
-   * {@code image local}.
+   * processor yes}, {@code state WORD}; for KVM {@code cpu CHECKSUM}, and of further disks {@code
+   * serial NAME} and {@code size-TARGET BYTES}; for Xen {@code hvm no}, {@code image local}.
    */
   String probe();
 
@@ -71,8 +72,13 @@ sealed interface Hypervisor permits Libvirt, Xen {
   /** The status text for a node whose probe did not print {@code processor yes}. */
   String withoutProcessor();
 
-  /** Shell that notifies a running VM that its disk has grown; empty if it notices that itself. */
-  Optional<String> enlarge(VmDisk disk);
+  /**
+   * Shell that notifies a running VM that a disk has grown; empty if it notices that itself.
+   *
+   * @param target the disk's name in the definition, as in {@code vda}
+   * @param printSize a command that prints the new size in bytes
+   */
+  Optional<String> enlarge(String target, String printSize);
 
   /** The units that the VM's unit is ordered after, besides those of its disk. */
   List<String> after();

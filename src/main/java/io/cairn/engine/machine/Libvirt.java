@@ -5,15 +5,27 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Firmware;
 import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import io.cairn.graph.VmDisks;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** QEMU with KVM, run by libvirt. */
 record Libvirt(Layer.Machine layer, Cluster cluster) implements Hypervisor {
   private static final String VIRSH = "virsh --quiet --connect=qemu:///system ";
+
+  /** The packages that run the VM; socat carries a live migration. */
+  static List<String> packages(Layer.Machine layer) {
+    return Stream.concat(
+            Stream.of("libvirt-daemon-system", "libvirt-clients", "qemu-system-x86", "socat"),
+            layer.firmware() == Firmware.UEFI ? Stream.of(Ovmf.PACKAGE) : Stream.empty())
+        .toList();
+  }
 
   private VmPaths paths() {
     return new VmPaths(layer);
@@ -35,12 +47,18 @@ record Libvirt(Layer.Machine layer, Cluster cluster) implements Hypervisor {
   }
 
   @Override
-  public ManagedFile definition(VmDisk disk, VmFacts seen, Context context) {
+  public ManagedFile definition(NodeName node, VmFacts seen, Context context) {
     return new ManagedFile(
         path(),
         "0644",
         new ManagedFile.Content.Whole(
-            new DomainXml(layer, cluster, disk, seen.hasProcessor()).text()),
+            new DomainXml(
+                    layer,
+                    cluster,
+                    VmDisk.of(layer, node, context),
+                    FurtherDisk.of(layer, node, context),
+                    seen.hasProcessor())
+                .text()),
         List.of());
   }
 
@@ -76,7 +94,7 @@ record Libvirt(Layer.Machine layer, Cluster cluster) implements Hypervisor {
   public String forget() {
     return """
     if [ "$(virsh --connect=qemu:///system domuuid -- %1$s 2> /dev/null | head -n 1)" = %2$s ]; then
-      %3$sundefine --managed-save --snapshots-metadata --checkpoints-metadata -- %1$s
+      %3$sundefine --nvram --managed-save --snapshots-metadata --checkpoints-metadata -- %1$s
     fi"""
         .formatted(layer.name(), paths().id(cluster), VIRSH);
   }
@@ -104,7 +122,16 @@ record Libvirt(Layer.Machine layer, Cluster cluster) implements Hypervisor {
         sed '/^$/q' /proc/cpuinfo | grep -E '^(vendor_id|cpu family|model|flags)[[:space:]]*:' | cksum | sed 's/^/cpu /'
         status=$(sed -n "s/^<domstatus state='\\([a-z]*\\)'.* pid='\\([0-9]*\\)'.*/\\1 \\2/p" /run/libvirt/qemu/%1$s.xml 2> /dev/null)
         [ -z "$status" ] || ! kill -0 "${status#* }" 2> /dev/null || echo "state ${status%%%% *}\""""
-        .formatted(layer.name());
+            .formatted(layer.name())
+        + (VmDisks.further(layer, cluster).isEmpty() ? "" : probeFurtherDisks());
+  }
+
+  private String probeFurtherDisks() {
+    return """
+
+        sed -n 's/^ *<serial>\\(.*\\)<.serial>.*/serial \\1/p' /run/libvirt/qemu/%s.xml 2> /dev/null
+        for file in %s-vd?; do size=$(cat "$file" 2> /dev/null) && echo "size-${file##*-} $size"; done"""
+        .formatted(layer.name(), paths().size());
   }
 
   @Override
@@ -124,13 +151,14 @@ record Libvirt(Layer.Machine layer, Cluster cluster) implements Hypervisor {
   }
 
   @Override
-  public Optional<String> enlarge(VmDisk disk) {
+  public Optional<String> enlarge(String target, String printSize) {
     return Optional.of(
         Script.of(
-                "@virsh@blockresize -- @name@ vda \"$(@printSize@)B\"\nsh @script@ measure @name@")
+                "@virsh@blockresize -- @name@ @target@ \"$(@printSize@)B\"\nsh @script@ measure @name@")
             .withShell("virsh", VIRSH)
             .withShell("name", layer.name())
-            .withShell("printSize", disk.measured())
+            .withShell("target", target)
+            .withShell("printSize", printSize)
             .withShell("script", LibvirtScript.PATH)
             .text());
   }

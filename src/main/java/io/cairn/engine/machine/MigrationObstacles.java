@@ -6,12 +6,17 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.DrbdOptions;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.VmDisks;
+import io.cairn.graph.unit.Size;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The reasons why a VM cannot be migrated live; each is a clause that follows "because". */
 public final class MigrationObstacles {
+  private static final String QEMU = "qemu-system-x86";
+
   private MigrationObstacles() {}
 
   /** The resource on which the VM can be migrated, as far as the cluster file decides. */
@@ -27,6 +32,9 @@ public final class MigrationObstacles {
     List<NodeName> nodes = cluster.nodesOf(resource);
     if (!(Hypervisor.of(vm, cluster) instanceof Libvirt)) {
       return Optional.of("only KVM guests are migrated");
+    }
+    if (!VmDisks.further(vm, cluster).isEmpty()) {
+      return Optional.of("it has several disks");
     }
     if (!cluster.upFrom(resource).equals(List.of(resource, vm))) {
       return Optional.of("it is not the only layer over " + resource.name());
@@ -63,14 +71,71 @@ public final class MigrationObstacles {
       return Optional.of("%s and %s differ in CPU model or features".formatted(from, to));
     }
     // a VM's machine type is the newest of the QEMU release that defined it
-    return Arrays.compare(qemuRelease(target), qemuRelease(source)) < 0
+    return target.system().packages().containsKey(QEMU)
+            && Arrays.compare(qemuRelease(target), qemuRelease(source)) < 0
         ? Optional.of("%s has an older QEMU than %s".formatted(to, from))
         : Optional.empty();
   }
 
+  /** The first obstacle of this VM that {@code cairn apply} removes. */
+  public static Optional<String> unapplied(
+      Layer.Machine vm, NodeName from, NodeName to, Context context) {
+    return Stream.of(from, to)
+        .flatMap(node -> missingPackage(vm, node, context).stream())
+        .findFirst()
+        .or(() -> undefined(vm, to, context))
+        .or(() -> otherDefinition(vm, from, to, context))
+        .or(() -> grownDisk(vm, from, context));
+  }
+
+  /** The unit and its script may be those of an earlier version. */
+  private static Optional<String> undefined(Layer.Machine vm, NodeName node, Context context) {
+    NodeFacts facts = context.facts(node).orElseThrow();
+    VmFacts seen = VmFacts.of(vm, facts);
+    boolean isDefined =
+        seen.id().equals(Optional.of(new VmPaths(vm).id(context.cluster())))
+            && seen.hasSeed()
+            && Stream.of(LibvirtScript.PATH, VmUnit.file(vm, context.cluster()).path())
+                .allMatch(path -> facts.file(path).found().isPresent());
+    return isDefined ? Optional.empty() : Optional.of("it is not defined on " + node);
+  }
+
+  /** The target records its own definition as that of the VM, which would hide a due restart. */
+  private static Optional<String> otherDefinition(
+      Layer.Machine vm, NodeName from, NodeName to, Context context) {
+    NodeFacts source = context.facts(from).orElseThrow();
+    NodeFacts target = context.facts(to).orElseThrow();
+    Optional<String> running = source.file(new VmPaths(vm).started()).found();
+    Optional<String> awaited = target.file(new Libvirt(vm, context.cluster()).path()).found();
+    // the declared definitions differ if only one node has KVM
+    boolean isApplied =
+        new VmPlanner(vm, from, context, source).isAsDeclared()
+            && new VmPlanner(vm, to, context, target).isAsDeclared();
+    return isApplied || (running.isPresent() && running.equals(awaited))
+        ? Optional.empty()
+        : Optional.of("it is running with another definition than %s has".formatted(to));
+  }
+
+  /** Likewise the target records the size of the device as the size that the guest sees. */
+  private static Optional<String> grownDisk(Layer.Machine vm, NodeName node, Context context) {
+    Optional<Size> device = context.size(new VmDisks(vm, context.cluster()).boot(node), node);
+    return VmFacts.of(vm, context.facts(node).orElseThrow())
+        .size()
+        .filter(seen -> device.filter(size -> size.compareTo(seen) > 0).isPresent())
+        .map(_ -> "it has not been notified that its disk has grown");
+  }
+
+  private static Optional<String> missingPackage(Layer.Machine vm, NodeName node, Context context) {
+    NodeFacts facts = context.facts(node).orElseThrow();
+    return Libvirt.packages(vm).stream()
+        .filter(name -> !facts.system().packages().containsKey(name))
+        .findFirst()
+        .map(name -> "%s lacks the package %s".formatted(node, name));
+  }
+
   /** Major and minor number, from a package version such as {@code 1:10.0.13+ds-0+deb13u1}. */
   private static int[] qemuRelease(NodeFacts facts) {
-    String version = facts.system().packages().getOrDefault("qemu-system-x86", "");
+    String version = facts.system().packages().getOrDefault(QEMU, "");
     return Arrays.stream(version.replaceFirst("^\\d+:", "").split("\\D+"))
         .filter(number -> number.matches("\\d{1,9}"))
         .limit(2)

@@ -11,13 +11,13 @@ import io.cairn.graph.unit.Size;
 import java.util.List;
 import java.util.Optional;
 
-/** The disk of a VM: its guards, and the commands that write an image to it. */
+/** The boot disk of a VM: its guards, and the commands that write an image to it. */
 sealed interface VmDisk permits DeviceDisk, FileDisk {
   /** The disk of that VM on that node. */
   static VmDisk of(Layer.Machine layer, NodeName node, Context context) {
     return context.cluster().lowerLayers(layer).getFirst() instanceof Layer.FileSystem below
         ? new FileDisk(layer, below, node, context)
-        : new DeviceDisk(layer, node, context.deviceBelow(layer, node), context);
+        : new DeviceDisk(layer, node, context.devicesBelow(layer, node).getFirst(), context);
   }
 
   /** The path on the node. */

@@ -42,13 +42,9 @@ public final class VmEngine implements Activatable, Workload, Quiescable, Monito
     // genisoimage packs the cloud-init seed; the last two fetch images
     List<String> images = List.of("qemu-utils", "genisoimage", "wget", "ca-certificates");
     return switch (machine(layer).by()) {
-      // socat carries a live migration; tun is for the VM's NIC; kvm is not required, since it
+      // tun is for the VM's NIC; kvm is not required, since it
       // fails to load without VT-x or AMD-V
-      case KVM ->
-          needs(
-              images,
-              List.of("libvirt-daemon-system", "libvirt-clients", "qemu-system-x86", "socat"),
-              "tun");
+      case KVM -> needs(images, Libvirt.packages(machine(layer)), "tun");
       case XEN ->
           needs(images, List.of("xen-system-amd64", "grub-xen-host"), "xen-blkback", "xen-netback");
     };
@@ -168,8 +164,11 @@ public final class VmEngine implements Activatable, Workload, Quiescable, Monito
     return VmProbes.only(context.cluster().bottomUp()).stream()
         .flatMap(
             layer ->
-                Stream.concat(
-                    VmRules.of(layer, context).stream(), VmRules.writable(layer, context).stream()))
+                Stream.of(
+                        VmRules.of(layer, context),
+                        VmRules.warnings(layer, context),
+                        new DiskListRules(layer, context).all())
+                    .flatMap(List::stream))
         .distinct()
         .toList();
   }

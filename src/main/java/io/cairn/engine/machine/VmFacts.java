@@ -7,7 +7,10 @@ import io.cairn.graph.unit.Size;
 import io.cairn.shell.Reply;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The state of one VM that one node reported.
@@ -16,6 +19,9 @@ import java.util.Optional;
  * @param result how the unit last ended
  * @param id the UUID of the VM of that name on the node; empty if none is defined
  * @param size the disk size that the VM sees; empty if not recorded
+ * @param furtherSizes likewise for the further disks, by {@link FurtherDisk#target}
+ * @param serials the serial numbers of the attached disks; probed only if further disks are
+ *     declared
  * @param hasProcessor whether KVM or Xen is available
  * @param cpu a checksum of the CPU model and its features; probed only for KVM
  * @param lacksHvm whether Xen has neither VT-x nor AMD-V there
@@ -37,6 +43,8 @@ record VmFacts(
     boolean hasLocalImage,
     Optional<Duration> unbooted,
     Optional<Size> size,
+    Map<String, Size> furtherSizes,
+    List<String> serials,
     Optional<String> state,
     ReadyState ready) {
   /** The same time that a start waits for {@code ready}. */
@@ -58,8 +66,19 @@ record VmFacts(
         lines.contains("image local"),
         number(lines, "unbooted").map(Duration::ofSeconds),
         number(lines, "size").map(Size::new),
+        furtherSizes(lines),
+        all(lines, "serial").toList(),
         first(lines, "state"),
         ReadyState.parse(lines));
+  }
+
+  private static Map<String, Size> furtherSizes(List<String> lines) {
+    return lines.stream()
+        .filter(line -> line.matches("size-vd[c-z] \\d{1,18}"))
+        .map(line -> line.split("[- ]"))
+        .collect(
+            Collectors.toUnmodifiableMap(
+                words -> words[1], words -> new Size(Long.parseLong(words[2]))));
   }
 
   private static Optional<Long> number(List<String> lines, String word) {
@@ -67,11 +86,14 @@ record VmFacts(
   }
 
   private static Optional<String> first(List<String> lines, String word) {
+    return all(lines, word).findFirst();
+  }
+
+  private static Stream<String> all(List<String> lines, String word) {
     return lines.stream()
         .filter(line -> line.startsWith(word + " "))
         .map(line -> line.substring(word.length() + 1))
-        .filter(value -> !value.isEmpty())
-        .findFirst();
+        .filter(value -> !value.isEmpty());
   }
 
   /** Whether the domain is active, in whatever state. */

@@ -6,9 +6,11 @@ import io.cairn.engine.Resizing;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
+import io.cairn.graph.VmDisks;
 import io.cairn.graph.unit.Plural;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The texts of {@code cairn explain} for a VM. */
 record VmGuide(Layer.Machine layer, Cluster cluster) implements LayerGuide {
@@ -26,9 +28,15 @@ record VmGuide(Layer.Machine layer, Cluster cluster) implements LayerGuide {
     return List.of(
         hasFile()
             ? "Its disk is a file on %s, %s.".formatted(measure.below(layer), file)
-            : "Its disk is as large as " + measure.sizeBelow(layer) + ".",
+            : devices(measure),
         "It has %s of memory, and %s."
             .formatted(layer.memory(), Plural.of(layer.cpus(), "processor")));
+  }
+
+  private String devices(LayerSizes measure) {
+    return VmDisks.further(layer, cluster).isEmpty()
+        ? "Its disk is as large as " + measure.sizeBelow(layer) + "."
+        : "Its disks are as large as the volumes " + measure.below(layer) + ".";
   }
 
   @Override
@@ -61,6 +69,12 @@ record VmGuide(Layer.Machine layer, Cluster cluster) implements LayerGuide {
 
   @Override
   public Resizing growing() {
+    if (!VmDisks.further(layer, cluster).isEmpty()) {
+      return new Resizing.Never(
+          cluster.lowerLayers(layer).stream()
+              .map(disk -> disk.name().text())
+              .collect(Collectors.joining(", ", "has several disks: grow one of ", ".")));
+    }
     return hasFile()
         ? new Resizing.Never(
             "has its disk in a file, which is as large as its 'size' says: change that, then 'cairn"

@@ -11,11 +11,9 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
-import io.cairn.graph.unit.Size;
 import io.cairn.shell.Script;
-import io.cairn.shell.Shell;
 
-/** The steps that start, stop and resize an existing VM on one node. */
+/** The steps that start and stop an existing VM on one node. */
 record VmLifecycle(Layer.Machine layer, NodeName node, Context context) {
   private String unit() {
     return VmUnit.name(layer, context.cluster());
@@ -32,8 +30,8 @@ record VmLifecycle(Layer.Machine layer, NodeName node, Context context) {
         .build();
   }
 
-  Step restart() {
-    return starting("restart", "Restart the VM", "the VM is running with an outdated definition")
+  Step restart(String why) {
+    return starting("restart", "Restart the VM", why)
         .mark(PlanSymbol.CHANGE)
         .effect(Effect.DISRUPTIVE)
         .build();
@@ -44,6 +42,8 @@ record VmLifecycle(Layer.Machine layer, NodeName node, Context context) {
     VmDisk disk = VmDisk.of(layer, node, context);
     Step.Builder step = Step.layer(layer.name(), verb, node).says(intent, why);
     disk.isTheOneMeant().forEach(step::guard);
+    FurtherDisk.of(layer, node, context)
+        .forEach(further -> further.isAttachable().forEach(step::guard));
     // the disk is complete: a stale creation marker would allow overwriting its data later
     return step.guard(disk.isWhole())
         .runs(new VmPaths(layer).begun().end())
@@ -67,28 +67,6 @@ record VmLifecycle(Layer.Machine layer, NodeName node, Context context) {
         .needs(Condition.node("network", node), Condition.ready(layer.name(), node))
         .needs(VmPlanner.written(layer, node))
         .provides(Condition.active(layer.name(), node));
-  }
-
-  /** Notifies the VM of its disk's new size; the guest grows its own file systems. */
-  Step grow(Size has, Size device, String enlarge) {
-    VmDisk disk = VmDisk.of(layer, node, context);
-    return Step.layer(layer.name(), "grow", node)
-        .says(
-            "Notify the VM that its disk has grown from %s to %s"
-                .formatted(has.beside(device), device.beside(has)),
-            disk.path() + " is, or will be, larger than the VM sees")
-        .mark(PlanSymbol.CHANGE)
-        .guard(isRunning())
-        .runs(Command.script(enlarge))
-        .check(
-            Guard.that(
-                "the VM sees the full size of its disk",
-                "[ \"$(cat %s)\" = \"$(%s)\" ]"
-                    .formatted(Shell.quote(new VmPaths(layer).size()), disk.measured())))
-        .needs(context.belowGrown(layer, node))
-        .needs(Condition.active(layer.name(), node), Condition.ready(layer.name(), node))
-        .provides(Condition.grown(layer.name(), node))
-        .build();
   }
 
   /** The guest agent, if there is one, freezes the file systems; then the VM is paused. */

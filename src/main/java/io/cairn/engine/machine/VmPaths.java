@@ -29,6 +29,11 @@ record VmPaths(Layer.Machine layer) {
     return "/run/cairn/machines/" + layer.name() + ".size";
   }
 
+  /** Likewise for a further disk. */
+  String size(FurtherDisk disk) {
+    return size() + "-" + disk.target();
+  }
+
   String metaData() {
     return directory() + "/meta-data";
   }

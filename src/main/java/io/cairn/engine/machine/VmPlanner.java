@@ -47,11 +47,19 @@ record VmPlanner(Layer.Machine layer, NodeName node, Context context, NodeFacts 
       steps.add(run.stop("the VM is running"));
       steps.add(run.startAgain());
     } else if (isOtherwiseStarted(seen)) {
-      steps.add(run.restart());
+      steps.add(run.restart("the VM is running with an outdated definition"));
+    } else if (lacksDisk(seen)) {
+      steps.add(run.restart("the VM is running without one of its disks"));
     } else {
-      grow(seen).ifPresent(steps::add);
+      steps.addAll(new DiskGrowth(layer, node, context).steps(seen));
     }
     return steps;
+  }
+
+  /** Whether the VM was started, if at all, and is defined on this node as the file declares it. */
+  boolean isAsDeclared() {
+    VmFacts seen = VmFacts.of(layer, survey);
+    return definition(seen).isIn(survey) && !(seen.isUp() && isOtherwiseStarted(seen));
   }
 
   private Optional<Step> restrict() {
@@ -69,21 +77,8 @@ record VmPlanner(Layer.Machine layer, NodeName node, Context context, NodeFacts 
             });
   }
 
-  private Optional<Step> grow(VmFacts seen) {
-    VmDisk disk = VmDisk.of(layer, node, context);
-    return hypervisor()
-        .enlarge(disk)
-        .flatMap(
-            command ->
-                seen.size()
-                    .flatMap(
-                        has ->
-                            disk.size()
-                                .filter(size -> size.compareTo(has) > 0)
-                                .map(
-                                    size ->
-                                        new VmLifecycle(layer, node, context)
-                                            .grow(has, size, command))));
+  private boolean lacksDisk(VmFacts seen) {
+    return !FurtherDisk.detached(layer, node, seen, context).isEmpty();
   }
 
   private Hypervisor hypervisor() {
@@ -91,7 +86,7 @@ record VmPlanner(Layer.Machine layer, NodeName node, Context context, NodeFacts 
   }
 
   private ManagedFile definition(VmFacts seen) {
-    return hypervisor().definition(VmDisk.of(layer, node, context), seen, context);
+    return hypervisor().definition(node, seen, context);
   }
 
   /**
@@ -166,7 +161,8 @@ record VmPlanner(Layer.Machine layer, NodeName node, Context context, NodeFacts 
     if (!definition.isIn(survey)) {
       commands.add(Command.put(definition));
     }
-    if (!commands.isEmpty() || seen.id().isEmpty()) {
+    // virsh detach-disk may have changed libvirt's copy of the definition too
+    if (!commands.isEmpty() || seen.id().isEmpty() || lacksDisk(seen)) {
       why.add(
           seen.id().isEmpty()
               ? "the VM is not defined in " + hypervisor().keeper()

@@ -6,6 +6,7 @@ import io.cairn.engine.readiness.ReadyState;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.VmDisks;
 import io.cairn.graph.net.Endpoint;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
@@ -111,7 +112,7 @@ final class VmProbes {
     String devices =
         layers.stream()
             .filter(layer -> !(cluster.lowerLayers(layer).getFirst() instanceof Layer.FileSystem))
-            .map(layer -> Probe.wordBelow(layer, node, cluster))
+            .map(layer -> Probe.word(new VmDisks(layer, cluster).boot(node), node, cluster))
             .filter(word -> !word.equals("''"))
             .distinct()
             .collect(Collectors.joining(" "));

@@ -10,11 +10,12 @@ import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.VmDisks;
 import io.cairn.shell.Script;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The steps that remove a VM with its disk; only if it, or a layer below it, was named. */
+/** The steps that remove a VM with its boot disk; only if it, or a layer below it, was named. */
 record VmRemoval(Layer.Machine layer, Context context) {
   List<Step> steps() {
     List<Step> steps = new ArrayList<>();
@@ -44,7 +45,7 @@ record VmRemoval(Layer.Machine layer, Context context) {
   private Step wipe(NodeName node, VmDisk disk) {
     Step.Builder step =
         Step.layer(layer.name(), "wipe", node)
-            .says("Destroy the disk on " + disk.path(), "it was named to be destroyed")
+            .says("Destroy the disk on " + disk.path() + kept(), "it was named to be destroyed")
             .mark(PlanSymbol.DESTROY)
             .effect(Effect.DESTRUCTIVE);
     disk.isTheOneMeant().forEach(step::guard);
@@ -56,6 +57,12 @@ record VmRemoval(Layer.Machine layer, Context context) {
         .needs(Condition.stopped(layer.name(), node))
         .provides(Condition.gone(layer.name(), node))
         .build();
+  }
+
+  private String kept() {
+    return VmDisks.further(layer, context.cluster()).isEmpty()
+        ? ""
+        : "; further disks keep their data, unless their volumes are destroyed";
   }
 
   private Step forget(NodeName node) {

@@ -5,6 +5,7 @@ import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Firmware;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.VmType;
@@ -47,9 +48,12 @@ final class VmRestoreCheck {
    */
   static Optional<String> run(Layer.Machine layer, String copy, Optional<String> file) {
     String disk = file.map(path -> copy + Shell.quote(path) + " qcow2").orElse(copy + " raw");
+    String firmware =
+        layer.firmware() == Firmware.UEFI ? " " + Ovmf.CODE + " " + Ovmf.TEMPLATE : "";
     return isOf(layer)
         ? Optional.of(
-            "sh %s %s %s %d".formatted(PATH, layer.name(), disk, layer.memory().bytes() >> 20))
+            "sh %s %s %s %d%s"
+                .formatted(PATH, layer.name(), disk, layer.memory().bytes() >> 20, firmware))
         : Optional.empty();
   }
 

@@ -7,6 +7,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.BlankDevice;
 import io.cairn.graph.DevicePath;
+import io.cairn.graph.Firmware;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import java.util.ArrayList;
@@ -53,14 +54,34 @@ final class VmRules {
   }
 
   /** Warnings that say nothing about the health of the VM. */
-  static List<Finding> writable(Layer.Machine layer, Context context) {
+  static List<Finding> warnings(Layer.Machine layer, Context context) {
     List<Finding> findings = new ArrayList<>();
     for (NodeName node : context.cluster().nodesOf(layer)) {
       context.facts(node).stream()
           .flatMap(facts -> VmDisk.of(layer, node, context).writableDirectories(facts).stream())
           .forEach(path -> findings.add(writable(node, path)));
     }
+    formerFirmware(layer, context).ifPresent(former -> findings.add(otherFirmware(layer, former)));
     return findings;
+  }
+
+  private static Optional<Firmware> formerFirmware(Layer.Machine layer, Context context) {
+    String definition = Hypervisor.of(layer, context.cluster()).path();
+    return context.cluster().nodesOf(layer).stream()
+        .flatMap(node -> context.facts(node).stream())
+        .flatMap(facts -> facts.file(definition).found().stream())
+        .map(Ovmf::firmwareOf)
+        .filter(former -> former != layer.firmware())
+        .findFirst();
+  }
+
+  private static Finding otherFirmware(Layer.Machine layer, Firmware former) {
+    return Finding.warning(Code.KVM_FIRMWARE_CHANGES)
+        .at(Location.of(layer.name()))
+        .saw("a VM with " + former, layer.firmware() + ", as the file says")
+        .because(
+            "The guest boots only if its disk has a boot loader for the new firmware.",
+            "If it does not boot, change 'firmware' back and apply again. Its disks are not changed.");
   }
 
   private static Finding writable(NodeName node, String path) {

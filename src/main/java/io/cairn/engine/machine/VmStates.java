@@ -7,6 +7,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.readiness.ReadyState;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import java.util.List;
@@ -87,6 +88,14 @@ record VmStates(Layer.Machine layer, Context context) {
           "the VM has neither written to its disk nor sent a packet for %d min; see its console"
               .formatted(seen.unbooted().orElseThrow().toMinutes());
       return state(node, Health.FAILED, Activity.inUse("not booted"), detail, List.of());
+    }
+    List<String> detached =
+        FurtherDisk.detached(layer, node, seen, context).stream()
+            .map(disk -> disk.volume().text())
+            .toList();
+    if (!detached.isEmpty() && seen.ready().kind() != ReadyState.Kind.NO_ANSWER) {
+      String detail = "without " + String.join(", ", detached) + " among its disks";
+      return state(node, Health.DEGRADED, Activity.inUse("running"), detail, List.of());
     }
     if (seen.unbooted().isPresent()) {
       return state(node, Health.BUSY, Activity.inUse("booting"), detail(seen), List.of());

@@ -4,7 +4,9 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.VmDisks;
 import io.cairn.shell.Script;
+import java.util.stream.Stream;
 
 /** The service unit of a VM. */
 final class VmUnit {
@@ -21,8 +23,8 @@ final class VmUnit {
   static ManagedFile file(Layer.Machine layer, Cluster cluster) {
     StringBuilder text = new StringBuilder("[Unit]\n");
     text.append("Description=Virtual machine ").append(layer.name()).append(" (Cairn)\n");
-    Units.below(layer, cluster)
-        .ifPresent(unit -> text.append("Requires=" + unit + "\nAfter=" + unit + "\n"));
+    unitsBelow(layer, cluster)
+        .forEach(unit -> text.append("Requires=" + unit + "\nAfter=" + unit + "\n"));
     text.append(Units.partOf(layer, cluster));
     Hypervisor hypervisor = Hypervisor.of(layer, cluster);
     text.append("After=network.target ").append(String.join(" ", hypervisor.after())).append('\n');
@@ -33,6 +35,13 @@ final class VmUnit {
     text.append(Units.unlessYielding(layer, cluster));
     text.append(Units.install(layer, cluster));
     return ManagedFile.whole(Units.path(name(layer, cluster)), text.toString());
+  }
+
+  /** The disks may be in several volume groups. */
+  private static Stream<String> unitsBelow(Layer.Machine layer, Cluster cluster) {
+    return Stream.concat(Stream.of(layer), VmDisks.further(layer, cluster).stream())
+        .flatMap(each -> Units.below(each, cluster).stream())
+        .distinct();
   }
 
   /**

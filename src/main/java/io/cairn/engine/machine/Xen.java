@@ -6,6 +6,7 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
@@ -43,7 +44,7 @@ record Xen(Layer.Machine layer, Cluster cluster) implements Hypervisor {
    * VM, and reads the menu on its disk.
    */
   @Override
-  public ManagedFile definition(VmDisk disk, VmFacts seen, Context context) {
+  public ManagedFile definition(NodeName node, VmFacts seen, Context context) {
     return ManagedFile.whole(
         path(),
         """
@@ -66,7 +67,7 @@ record Xen(Layer.Machine layer, Cluster cluster) implements Hypervisor {
                 XenMode.of(layer, context).configuration(),
                 layer.memory().bytes() / Size.mebibytes(1).bytes(),
                 layer.cpus(),
-                disk.path(),
+                VmDisk.of(layer, node, context).path(),
                 XenScript.seed(layer.name().text()),
                 nics()));
   }
@@ -156,7 +157,7 @@ record Xen(Layer.Machine layer, Cluster cluster) implements Hypervisor {
 
   /** Not needed: the disk driver checks the size on each request (xen-blkback, xen_vbd_resize). */
   @Override
-  public Optional<String> enlarge(VmDisk disk) {
+  public Optional<String> enlarge(String target, String printSize) {
     return Optional.empty();
   }
 

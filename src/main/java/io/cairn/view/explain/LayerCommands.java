@@ -8,6 +8,7 @@ import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystemFormat;
 import io.cairn.graph.Layer;
+import io.cairn.graph.VmDisks;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +86,7 @@ record LayerCommands(Layer layer, Cluster cluster, Engines engines) {
               ? Optional.of(kept)
               : Optional.empty();
       case Layer.Drbd resource -> isOnVolumes(resource) ? Optional.of(resource) : Optional.empty();
+      case Layer.Machine _ when !VmDisks.further(kept, cluster).isEmpty() -> Optional.of(kept);
       case Layer.Top _ ->
           engines
               .of(kept, Workload.class)

@@ -1,6 +1,6 @@
 ## The script that the unit of a KVM guest runs; installed on the nodes.
 # sh machine.sh start|follow|stop|shut-down|end|measure|hold|let-go NAME
-# Run by cairn-machine-NAME.service, and by Cairn: measure records the disk size that the guest sees; hold
+# Run by cairn-machine-NAME.service, and by Cairn: measure records the disk sizes that the guest sees; hold
 # quiesces the guest while snapshots are taken.
 set -eu
 export LC_ALL=C
@@ -9,7 +9,24 @@ verb=$1 name=$2
 libvirt() { virsh --quiet --connect qemu:///system "$@"; }
 # as in "running (booted)", "shut off (shutdown)" (virsh(1), domstate)
 state() { libvirt domstate --reason -- "$name"; }
-measure() { libvirt domblkinfo -- "$name" vda | awk '$1 == "Capacity:" { print $2 }' > "/run/cairn/machines/$name.size"; }
+capacity() { libvirt domblkinfo -- "$name" "$1" | awk '$1 == "Capacity:" { print $2 }'; }
+measure() {
+  capacity vda > "/run/cairn/machines/$name.size"
+  # vdb is the cloud-init seed
+  further=$(sed -n "s/.*<target dev='\(vd[c-z]\)'.*/\1/p" "/run/libvirt/qemu/$name.xml") || true
+  for disk in $further; do capacity "$disk" > "/run/cairn/machines/$name.size-$disk"; done
+}
+
+# Nothing boots from a half-restored boot disk, but a guest would run with such a further disk. The mark is that of backup.sh.
+require_whole_disks() {
+  devices=$(sed -n "s/.*<source dev='\(.*\)'.*/\1/p" "/run/cairn/machines/$name.started" | tail -n +2)
+  for device in $devices; do
+    if dd if="$device" bs=4096 count=1 iflag=direct status=none | grep -q -a 'Cairn: the restore of this device is not finished'; then
+      echo "the restore of $device was interrupted: repeat it with 'cairn backup restore'" >&2
+      exit 1
+    fi
+  done
+}
 
 # the clock may jump
 up() { read -r up _ < /proc/uptime; echo "${up%.*}"; }
@@ -21,7 +38,10 @@ case $verb in shut-down | end) [ "${SERVICE_RESULT-}" = signal ] || exit 0 ;; es
 case $verb in
   start)
     case $(state) in
-      'shut off'* | crashed*) libvirt start --force-boot -- "$name" ;;
+      'shut off'* | crashed*)
+        require_whole_disks
+        # UEFI variables are not replicated, so no start may depend on them (virsh(1), start; since libvirt 8.1)
+        libvirt start --force-boot --reset-nvram -- "$name" ;;
     esac
     measure ;;
   measure) measure ;;

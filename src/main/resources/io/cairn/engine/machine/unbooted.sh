@@ -5,7 +5,8 @@
 # Packets that a VM sends count as received on its interface on the node.
 has_sent() { { read -r packets < "/sys/class/net/$1/statistics/rx_packets"; } 2> /dev/null && [ "$packets" != 0 ]; }
 
-# QEMU writes to no storage but the VM's disk: its log goes to virtlogd (libvirt's qemu.conf, stdio_handler).
+# QEMU writes to no storage but the VM's disks: its log goes to virtlogd (libvirt's qemu.conf, stdio_handler), and
+# UEFI variables go to a tmpfs.
 # proc(5): write_bytes in /proc/PID/io; starttime is field 22 of /proc/PID/stat, in hundredths of a second.
 qemu_unbooted() { # PID STATUS_XML
   grep -q -s -x 'write_bytes: 0' "/proc/$1/io" || return 0

@@ -8,15 +8,19 @@ import io.cairn.engine.Stack;
 import io.cairn.engine.StoredBackup;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.lvm.LvmEngine;
+import io.cairn.engine.machine.VmEngine;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
+import io.cairn.graph.NodeName;
 import io.cairn.operate.InPlaceRestore;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -122,6 +126,57 @@ class BackupNodesTest {
             command ->
                 command instanceof Command.Put(var file) ? file.text().lines().toList() : List.of())
         .containsSubsequence("* " + key, "pinned=yes");
+  }
+
+  private static Stack withVm(String system, String data, String vm) {
+    return stack(
+            """
+            system: { type: lv, over: vg, size: 16M, nodes: [n1]%s }
+              data: { type: lv, over: vg, size: 16M, nodes: [n1]%s }
+              web: { type: kvm, over: [system, data], image: debian/13%s }"""
+                .formatted(system, data, vm))
+        .with(new VmEngine());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, true, true, data web",
+    "true, false, true, web",
+    "false, true, true, data",
+    "true, true, false, ''"
+  })
+  void eachDiskOfAVmIsBackedUpUnlessItOrTheVmIsExcluded(
+      boolean system, boolean data, boolean vm, String saved) {
+    Cluster cluster =
+        withVm(", backup: " + system, ", backup: " + data, ", backup: " + vm).context().cluster();
+    assertThat(
+            BackupOperations.all(cluster, cluster.backup().orElseThrow()).stream()
+                .map(layer -> layer.name().text())
+                .collect(Collectors.joining(" ")))
+        .isEqualTo(saved);
+  }
+
+  @Test
+  void theVmIsQuiescedForTheSnapshotOfAFurtherDisk() {
+    Context context = withVm("", "", "").context();
+    assertThat(
+            new BackupOverrides(context, context.cluster().backup().orElseThrow())
+                .of(new NodeName("n1")))
+        .contains("    data)\n      hold='sh /usr/local/lib/cairn/machine.sh hold web'\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "web, latest, web/stop@n1 web/write-back@n1 data/write-back@n1 web/start@n1",
+    "web, 22222222, web/stop@n1 web/write-back@n1 web/start@n1",
+    "data, latest, web/stop@n1 data/write-back@n1 web/start@n1"
+  })
+  void theVmIsOffWhileItsDisksAreRestored(String layer, String id, String steps) {
+    Stack stack = withVm("", "", "");
+    var prospect =
+        (InPlaceRestore.Prospect.Possible)
+            InPlaceRestore.of(stack.layer(layer), id, stack.context(), List::of);
+    assertThat(Stack.ids(prospect.change().steps())).containsExactly(steps.split(" "));
   }
 
   private static List<String> restoredOn(String layer, String id) {

@@ -47,7 +47,8 @@ class BootTest {
 
   private static String domain(Stack stack) {
     Layer.Machine web = (Layer.Machine) stack.layer("web");
-    return new DomainXml(web, stack.context().cluster(), VmDisk.of(web, N1, stack.context()), true)
+    return new DomainXml(
+            web, stack.context().cluster(), VmDisk.of(web, N1, stack.context()), List.of(), true)
         .text();
   }
 

@@ -6,6 +6,7 @@ import io.cairn.engine.Stack;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -65,5 +66,20 @@ final class MigrationObstaclesTest {
                     stack.context())
                 .orElse(null))
         .isEqualTo(obstacle);
+  }
+
+  @Test
+  void aMissingPackageIsLeftToApply() {
+    Stack stack = Stack.of(LAYERS).withDrbd(Map.of("r0", "n1")).with(new VmEngine());
+    Layer.Machine web = (Layer.Machine) stack.layer("web");
+    Libvirt.packages(web).forEach(name -> stack.node("n1").installed(name, "10.0"));
+    stack.node("n1").reply("machine:run:web", "state running");
+    stack.node("n2");
+    NodeName from = new NodeName("n1");
+    NodeName to = new NodeName("n2");
+
+    assertThat(MigrationObstacles.observed(web, from, to, stack.context())).isEmpty();
+    assertThat(MigrationObstacles.unapplied(web, from, to, stack.context()))
+        .contains("n2 lacks the package libvirt-daemon-system");
   }
 }

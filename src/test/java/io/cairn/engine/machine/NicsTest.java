@@ -41,7 +41,7 @@ final class NicsTest {
     VmDisk disk = VmDisk.of(web, new NodeName("n1"), stack.context());
 
     assertThat(macs).doesNotHaveDuplicates().startsWith(MacAddress.of(web.name(), cluster));
-    assertThat(new DomainXml(web, cluster, disk, true).text())
+    assertThat(new DomainXml(web, cluster, disk, List.of(), true).text())
         .containsSubsequence(macs.get(0), "br0", macs.get(1), "br1", macs.get(2), "br2");
   }
 

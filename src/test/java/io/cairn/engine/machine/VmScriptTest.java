@@ -8,6 +8,7 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,32 @@ class VmScriptTest {
     xl("r-----", ":");
     afterStop(XenScript.file(), "signal");
     assertThat(actions()).containsOnlyOnce("destroy").endsWith("destroy");
+  }
+
+  @Test
+  void eachStartResetsTheUefiVariables() throws IOException {
+    virsh("shut off (shutdown)", ":");
+    run(LibvirtScript.file(), "start", "");
+    assertThat(node.calls())
+        .anyMatch(call -> call.endsWith(" start --force-boot --reset-nvram -- web"));
+  }
+
+  @Test
+  void aGuestIsNotStartedWithAHalfRestoredDisk() throws IOException {
+    virsh("shut off (shutdown)", ":");
+    node.write("web.started", "<source dev='system'/>\n<source dev='data'/>\n");
+    String mark =
+        Files.readAllLines(Path.of("src/main/resources/io/cairn/engine/backup/restore.sh")).stream()
+            .filter(line -> line.startsWith("restore_mark()"))
+            .findFirst()
+            .orElseThrow();
+    node.with("dd", mark + "\n[ $1 != if=data ] || restore_mark");
+    String script = LibvirtScript.file().text().replace("/run/cairn/machines/", "");
+
+    assertThat(node.run("cd %s\nset -- start web\n%s".formatted(directory, script)))
+        .contains("the restore of data was interrupted")
+        .endsWith("exit 1");
+    assertThat(node.calls()).noneMatch(call -> call.contains(" start "));
   }
 
   @Test

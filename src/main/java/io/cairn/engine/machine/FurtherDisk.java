@@ -1,0 +1,73 @@
+package io.cairn.engine.machine;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.step.BlankDevice;
+import io.cairn.engine.step.Guard;
+import io.cairn.graph.Below;
+import io.cairn.graph.DevicePath;
+import io.cairn.graph.Layer;
+import io.cairn.graph.LayerName;
+import io.cairn.graph.NodeName;
+import io.cairn.graph.VmDisks;
+import io.cairn.graph.unit.Size;
+import io.cairn.shell.Shell;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * A volume that is a disk of a KVM guest besides its boot disk. Cairn never writes to it.
+ *
+ * @param volume its name, which is also the serial number that the guest sees
+ * @param target libvirt's name for the disk, as in {@code vdc}
+ */
+record FurtherDisk(LayerName volume, String target, DevicePath device) {
+  /** The further disks on that node, from vdc on: vdb is the cloud-init seed. */
+  static List<FurtherDisk> of(Layer.Machine layer, NodeName node, Context context) {
+    List<Layer> volumes = VmDisks.further(layer, context.cluster());
+    return IntStream.range(0, volumes.size())
+        .mapToObj(
+            index ->
+                new FurtherDisk(
+                    volumes.get(index).name(),
+                    "vd" + (char) ('c' + index),
+                    context.device(volumes.get(index), node)))
+        .toList();
+  }
+
+  /** The disks that the VM lacks although it is up. */
+  static List<FurtherDisk> detached(
+      Layer.Machine layer, NodeName node, VmFacts seen, Context context) {
+    return of(layer, node, context).stream()
+        .filter(disk -> seen.isUp() && !seen.serials().contains(disk.volume.text()))
+        .toList();
+  }
+
+  /** The disk's element in the domain XML. */
+  String element() {
+    return """
+            %s
+              <target dev='%s' bus='virtio'/>
+              <serial>%s</serial>
+            </disk>
+        """
+        .formatted(DeviceDisk.source(device), target, volume);
+  }
+
+  /** The node itself may still have the volume mounted, from an earlier use. */
+  List<Guard> isAttachable() {
+    return List.of(
+        Guard.that(device + " is a block device", "[ -b " + Shell.quote(device.text()) + " ]"),
+        BlankDevice.isUnused(device));
+  }
+
+  /** The current or planned size of the volume. */
+  Optional<Size> size(NodeName node, Context context) {
+    return context.sizeGrown(new Below.OnLayer(volume), node);
+  }
+
+  /** A command that prints the size in bytes. */
+  String measured() {
+    return "blockdev --getsize64 " + Shell.quote(device.text());
+  }
+}

@@ -1,0 +1,40 @@
+package io.cairn.graph;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The disks of a VM, as its {@code over} lists them. The first is the boot disk, which gets the
+ * image. Each further disk is a logical volume, whose content belongs to the guest.
+ */
+public record VmDisks(Layer.Machine vm, Cluster cluster) {
+  /** The boot disk on that node, or the file system that holds its file. */
+  public Below.Ground boot(NodeName node) {
+    return cluster.allBelow(vm, node).getFirst();
+  }
+
+  /** The further disks, in file order. */
+  public List<Layer> further() {
+    return further(vm, cluster);
+  }
+
+  /** The further disks of the layer; none unless it is a VM. */
+  public static List<Layer> further(Layer layer, Cluster cluster) {
+    return layer instanceof Layer.Machine && layer.over() instanceof Below.Several
+        ? cluster.lowerLayers(layer).stream().skip(1).toList()
+        : List.of();
+  }
+
+  /** The layers directly below the layer, except the further disks of a VM. */
+  public static List<Layer> lowerWithoutFurther(Layer layer, Cluster cluster) {
+    List<Layer> further = further(layer, cluster);
+    return cluster.lowerLayers(layer).stream().filter(lower -> !further.contains(lower)).toList();
+  }
+
+  /** The VM of which the volume is a further disk. */
+  public static Optional<Layer> userOf(Layer volume, Cluster cluster) {
+    return cluster.above(volume).stream()
+        .filter(upper -> further(upper, cluster).contains(volume))
+        .findFirst();
+  }
+}
