@@ -39,9 +39,8 @@ public record RejoinNode(Invocation invocation, String node, boolean offline) {
                   + away.name()
                   + " "
                   + returned);
-        } else if (Move.plan(session.survey(), away, returned, MoveLayer.mode(offline))
-            instanceof Move.Prospect.Possible back) {
-          Result moved = MoveLayer.move(session, back);
+        } else {
+          Result moved = moveBack(session, away, returned);
           if (moved != Result.DONE) {
             return moved;
           }
@@ -49,6 +48,18 @@ public record RejoinNode(Invocation invocation, String node, boolean offline) {
       }
       return Result.DONE;
     }
+  }
+
+  /** The node has rejoined even if the resource cannot move. */
+  private Result moveBack(Session session, Layer.Drbd away, NodeName home) {
+    return switch (Move.plan(session.survey(), away, home, MoveLayer.mode(offline))) {
+      case Move.Prospect.Possible back -> MoveLayer.move(session, back);
+      case Move.Prospect.AlreadyThere _ -> Result.DONE;
+      case Move.Prospect.Impossible(var why, var correction) -> {
+        session.reporter().warn(away.name() + " stays where it is: " + why + "\n" + correction);
+        yield Result.DONE;
+      }
+    };
   }
 
   private static void refuseSplitBrain(Context context) {

@@ -1,20 +1,21 @@
 package io.cairn.operate;
 
 import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
+import io.cairn.engine.drbd.command.NodeScript;
 import io.cairn.engine.drbd.state.ReplicationLink;
+import io.cairn.engine.firewall.FirewallEngine;
 import io.cairn.engine.machine.LiveMigration;
 import io.cairn.engine.machine.MigrationObstacles;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.step.Subject;
+import io.cairn.engine.pacemaker.PacemakerOperations;
+import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Failover;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.plan.Plan;
-import io.cairn.plan.Planner;
 import io.cairn.run.Runner;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,15 +41,7 @@ public sealed interface VmMove {
           site.runThrough(
               Plan.of(
                   List.of(migration.cancel(migration.to()), migration.cancel(migration.from()))));
-      Layer.Machine vm = migration.vm();
-      Context now = site.glance();
-      Optional<NodeName> running =
-          now.engines().of(vm).states(now).stream()
-              .filter(state -> state.layer().equals(vm.name()) && state.health() == Health.OK)
-              .filter(LayerState::isInUse)
-              .map(LayerState::node)
-              .findFirst();
-      return new Move.Outcome.NotMigrated(report, cancelled, running);
+      return new Move.Outcome.NotMigrated(report, cancelled, migration.runningOn(site.glance()));
     }
   }
 
@@ -61,6 +54,19 @@ public sealed interface VmMove {
     /** A sentence for the operator. */
     public String text() {
       return "%s is shut down for the move, because %s.".formatted(vm.name(), obstacle);
+    }
+  }
+
+  /**
+   * The VM could be migrated after an apply, so it is not restarted unless the operator says so.
+   *
+   * @param obstacle a clause that follows "because"
+   */
+  record AwaitsApply(Layer.Machine vm, String obstacle) implements VmMove {
+    Move.Prospect refusal() {
+      return new Move.Prospect.Impossible(
+          "%s cannot be migrated live yet, because %s.".formatted(vm.name(), obstacle),
+          "Run 'cairn apply' first, or add --offline to restart the VM on the other node.");
     }
   }
 
@@ -79,8 +85,8 @@ public sealed interface VmMove {
     Cluster cluster = context.cluster();
     return MigrationObstacles.declared(vm, shift.resource(), cluster)
         .or(() -> MigrationObstacles.observed(vm, shift.from(), shift.to(), context))
-        .or(() -> pendingChange(shift, context))
         .<VmMove>map(obstacle -> new Restart(vm, obstacle))
+        .or(() -> unapplied(vm, shift, context).map(obstacle -> new AwaitsApply(vm, obstacle)))
         .orElseGet(
             () ->
                 new Live(
@@ -95,24 +101,31 @@ public sealed interface VmMove {
                         context)));
   }
 
-  /**
-   * A migration needs the packages, firewall rules and scripts of this version of Cairn. It would
-   * also hide that the VM still has to be restarted for a changed definition.
-   */
-  private static Optional<String> pendingChange(ResourceRelocation shift, Context context) {
-    List<Layer> layers = context.cluster().upFrom(shift.resource());
-    Planner.Result pending = Planner.plan(context);
-    if (pending.isRefused()) {
-      return Optional.of("'cairn plan' reports an error");
+  /** The first obstacle that an apply removes. Steps and errors of other layers are none. */
+  private static Optional<String> unapplied(
+      Layer.Machine vm, ResourceRelocation shift, Context context) {
+    return MigrationObstacles.unapplied(vm, shift.from(), shift.to(), context)
+        .or(() -> outdatedScript(shift.resource(), shift.from(), context))
+        .or(() -> outdatedScript(shift.resource(), shift.to(), context))
+        .or(
+            () ->
+                Optional.of(
+                        "the firewall of %s does not allow TCP port %d"
+                            .formatted(shift.to(), LiveMigration.PORT))
+                    .filter(
+                        _ -> FirewallEngine.isPending(LiveMigration.PORT, shift.to(), context)));
+  }
+
+  /** These scripts take part in a migration, and in the recovery from an interrupted one. */
+  private static Optional<String> outdatedScript(
+      Layer.Drbd resource, NodeName node, Context context) {
+    List<ManagedFile> scripts = new ArrayList<>(List.of(NodeScript.file()));
+    if (context.cluster().failover(resource) == Failover.AUTOMATIC) {
+      scripts.addAll(PacemakerOperations.fencePeerScripts());
     }
-    return pending.plan().steps().stream()
-        .filter(step -> step.node().equals(shift.from()) || step.node().equals(shift.to()))
-        .filter(
-            step ->
-                !(step.subject() instanceof Subject.OfLayer(var name))
-                    || layers.stream().anyMatch(layer -> layer.name().equals(name)))
+    return scripts.stream()
+        .filter(script -> !script.isIn(context.facts(node).orElseThrow()))
         .findFirst()
-        .map(Step::id)
-        .map("'cairn apply' has a step pending (%s)"::formatted);
+        .map(script -> "%s on %s is not of this version of Cairn".formatted(script.path(), node));
   }
 }

@@ -46,6 +46,18 @@ public final class FirewallEngine implements Engine {
         : List.of();
   }
 
+  /** Whether the node has rules that do not name the port, and an apply would change them. */
+  public static boolean isPending(int port, NodeName node, Context context) {
+    NodeFacts facts = context.facts(node).orElseThrow();
+    return isReadable(context.cluster())
+        && facts
+            .file(Ruleset.RULES)
+            .found()
+            .filter(rules -> !rules.contains(Integer.toString(port)))
+            .isPresent()
+        && !new FirewallPlanner(node, context).steps(facts).isEmpty();
+  }
+
   @Override
   public List<NodeState> nodeStates(Context context) {
     return context.cluster().firewall().filter(_ -> isReadable(context.cluster())).stream()

@@ -3,6 +3,7 @@ package io.cairn.engine.pacemaker;
 import io.cairn.engine.Context;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.step.Command;
+import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
@@ -137,5 +138,10 @@ public final class PacemakerOperations {
   private static boolean hasShared(Cluster cluster) {
     return cluster.layers().values().stream()
         .anyMatch(layer -> layer instanceof Layer.Drbd resource && resource.isShared());
+  }
+
+  /** The scripts that decide about a replica when DRBD loses its peer. */
+  public static List<ManagedFile> fencePeerScripts() {
+    return List.of(Scripts.replica(), Scripts.fencePeer());
   }
 }

@@ -42,7 +42,7 @@ final class Scripts {
     }
     all.addAll(
         List.of(
-            script(LIBRARY + "replica.sh", text("replica.sh")),
+            replica(),
             script(LIBRARY + "health.sh", health()),
             program(NODE_AGENT, text("node.sh")),
             program(
@@ -50,9 +50,17 @@ final class Scripts {
                 text("stack.sh").replace("# PAIRS\n", StackedPairAgent.handOver(members))),
             program(FenceAgent.PATH, FenceAgent.TEXT),
             program(POWER_ON, text("power-on.sh")),
-            script(FencePeer.SCRIPT, text("fence-peer.sh")),
+            fencePeer(),
             script(HOLD, text("pacemaker.sh"))));
     return all;
+  }
+
+  static ManagedFile replica() {
+    return script(LIBRARY + "replica.sh", text("replica.sh"));
+  }
+
+  static ManagedFile fencePeer() {
+    return script(FencePeer.SCRIPT, text("fence-peer.sh"));
   }
 
   static String health() {

@@ -1,0 +1,136 @@
+package io.cairn.cli;
+
+import static io.cairn.cli.AlteredCase.withLayer;
+import static io.cairn.cli.AlteredCase.withReply;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.drbd.command.NodeScript;
+import io.cairn.engine.machine.LiveMigration;
+import io.cairn.engine.step.Subject;
+import io.cairn.graph.LayerName;
+import io.cairn.graph.NodeName;
+import io.cairn.operate.Move;
+import io.cairn.operate.VmMove;
+import io.cairn.plan.Planner;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The choice between a migration, a restart and a refusal, on a recorded cluster. */
+class VmMoveTest {
+  private static final Path CASE = Path.of("src/test/resources/cases/plan/machine/applied");
+  private static final String PROBE = "machine:run:web";
+  private static final String DEFINITION = "file:/var/lib/cairn/machines/web/domain.xml";
+
+  /** Its VM is defined as by an earlier version, so the plan has steps for the VM. */
+  private final Context cluster;
+
+  VmMoveTest() throws IOException {
+    Context recorded = PlanCasesTest.context(CASE);
+    for (String node : List.of("host1", "host2")) {
+      recorded =
+          withReply(
+              recorded, node, "file:" + NodeScript.file().path(), _ -> NodeScript.file().text());
+    }
+    cluster = recorded;
+  }
+
+  private static Move.Prospect move(Context context, Move.Mode mode) {
+    return Move.plan(
+        context, context.cluster().layer(new LayerName("web")), new NodeName("host2"), mode);
+  }
+
+  private static VmMove way(Context context) {
+    assertThat(move(context, Move.Mode.LIVE)).isInstanceOf(Move.Prospect.Possible.class);
+    return ((Move.Prospect.Possible) move(context, Move.Mode.LIVE)).vm().orElseThrow();
+  }
+
+  private static void assertRefused(Context context, String obstacle) {
+    assertThat(move(context, Move.Mode.LIVE))
+        .isEqualTo(
+            new Move.Prospect.Impossible(
+                "web cannot be migrated live yet, because " + obstacle + ".",
+                "Run 'cairn apply' first, or add --offline to restart the VM on the other node."));
+    assertThat(move(context, Move.Mode.OFFLINE)).isInstanceOf(Move.Prospect.Possible.class);
+  }
+
+  @Test
+  void pendingStepsOfTheNodesAndOfTheVmDoNotPreventAMigration() {
+    Context context = withReply(cluster, "host2", "file:/etc/hosts", _ -> "");
+    assertThat(Planner.plan(context).plan().steps())
+        .anyMatch(step -> step.id().equals("web/register@host2"))
+        .anyMatch(step -> !(step.subject() instanceof Subject.OfLayer));
+    assertThat(way(context)).isInstanceOf(VmMove.Live.class);
+  }
+
+  @Test
+  void anErrorAboutAnotherLayerDoesNotPreventAMigration() throws IOException {
+    Context context =
+        withLayer(
+            cluster,
+            CASE,
+            "other: { type: ext4, over: /dev/disk/by-id/virtio-gone, mount: /srv/o }");
+    assertThat(Planner.plan(context).isRefused()).isTrue();
+    assertThat(way(context)).isInstanceOf(VmMove.Live.class);
+  }
+
+  @Test
+  void anOutdatedDrbdScriptStopsTheMove() {
+    assertRefused(
+        withReply(cluster, "host2", "file:" + NodeScript.file().path(), _ -> "exit 0\n"),
+        "/usr/local/lib/cairn/drbd.sh on host2 is not of this version of Cairn");
+  }
+
+  @Test
+  void aFirewallWithoutThePortStopsTheMove() {
+    assertRefused(
+        withReply(
+            cluster, "host2", "file:/var/lib/cairn/firewall/rules", _ -> "tcp dport 22 accept\n"),
+        "the firewall of host2 does not allow TCP port 16516");
+  }
+
+  @Test
+  void aMigrationDoesNotHideADueRestart() {
+    assertRefused(
+        withReply(cluster, "host2", DEFINITION, xml -> xml.replace("<vcpu>1", "<vcpu>2")),
+        "it is running with another definition than host2 has");
+  }
+
+  @Test
+  void aMigrationDoesNotHideAGrownDisk() {
+    assertRefused(
+        withReply(cluster, "host1", PROBE, said -> said.replaceFirst("size \\d+", "size 4096")),
+        "it has not been notified that its disk has grown");
+  }
+
+  @Test
+  void aTargetWithoutTheVmStopsTheMove() {
+    assertRefused(withReply(cluster, "host2", PROBE, _ -> ""), "it is not defined on host2");
+  }
+
+  @Test
+  void aVmThatCouldNotMigrateAfterAnApplyEitherIsRestarted() {
+    Context outdated =
+        withReply(cluster, "host2", "file:" + NodeScript.file().path(), _ -> "exit 0\n");
+    assertThat(way(withReply(outdated, "host1", PROBE, said -> said + "processor yes\n")))
+        .isInstanceOf(VmMove.Restart.class);
+  }
+
+  @Test
+  void aVmThatIsStillBootingIsKnownToRun() {
+    LiveMigration migration = ((VmMove.Live) way(cluster)).migration();
+    assertThat(
+            migration.runningOn(withReply(cluster, "host1", PROBE, said -> said + "unbooted 20\n")))
+        .contains(new NodeName("host1"));
+    assertThat(
+            migration.runningOn(
+                withReply(
+                    cluster,
+                    "host1",
+                    PROBE,
+                    said -> said.replace("state running", "state paused"))))
+        .isEmpty();
+  }
+}
