@@ -159,9 +159,6 @@ public final class Move {
     }
     NodeName to = shifts.getFirst().to();
     Optional<VmMove> vm = mode == Mode.LIVE ? VmMove.of(context, shifts) : Optional.empty();
-    if (vm.orElse(null) instanceof VmMove.AwaitsApply awaiting) {
-      return awaiting.refusal();
-    }
     Plan plan =
         vm.orElse(null) instanceof VmMove.Live live
             ? live.plan()

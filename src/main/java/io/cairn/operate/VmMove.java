@@ -57,19 +57,6 @@ public sealed interface VmMove {
     }
   }
 
-  /**
-   * The VM could be migrated after an apply, so it is not restarted unless the operator says so.
-   *
-   * @param obstacle a clause that follows "because"
-   */
-  record AwaitsApply(Layer.Machine vm, String obstacle) implements VmMove {
-    Move.Prospect refusal() {
-      return new Move.Prospect.Impossible(
-          "%s cannot be migrated live yet, because %s.".formatted(vm.name(), obstacle),
-          "Run 'cairn apply' first, or add --offline to restart the VM on the other node.");
-    }
-  }
-
   /** The way in which the first VM over these resources moves; empty without a VM. */
   static Optional<VmMove> of(Context context, List<ResourceRelocation> shifts) {
     return shifts.stream()
@@ -85,8 +72,8 @@ public sealed interface VmMove {
     Cluster cluster = context.cluster();
     return MigrationObstacles.declared(vm, shift.resource(), cluster)
         .or(() -> MigrationObstacles.observed(vm, shift.from(), shift.to(), context))
+        .or(() -> unapplied(vm, shift, context).map(it -> it + "; 'cairn apply' corrects that"))
         .<VmMove>map(obstacle -> new Restart(vm, obstacle))
-        .or(() -> unapplied(vm, shift, context).map(obstacle -> new AwaitsApply(vm, obstacle)))
         .orElseGet(
             () ->
                 new Live(

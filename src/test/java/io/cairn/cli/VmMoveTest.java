@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The choice between a migration, a restart and a refusal, on a recorded cluster. */
+/** The choice between a migration and a restart, on a recorded cluster. */
 class VmMoveTest {
   private static final Path CASE = Path.of("src/test/resources/cases/plan/machine/applied");
   private static final String PROBE = "machine:run:web";
@@ -47,13 +47,13 @@ class VmMoveTest {
     return ((Move.Prospect.Possible) move(context, Move.Mode.LIVE)).vm().orElseThrow();
   }
 
-  private static void assertRefused(Context context, String obstacle) {
-    assertThat(move(context, Move.Mode.LIVE))
-        .isEqualTo(
-            new Move.Prospect.Impossible(
-                "web cannot be migrated live yet, because " + obstacle + ".",
-                "Run 'cairn apply' first, or add --offline to restart the VM on the other node."));
-    assertThat(move(context, Move.Mode.OFFLINE)).isInstanceOf(Move.Prospect.Possible.class);
+  private static void assertRestarted(Context context, String obstacle) {
+    assertThat(way(context))
+        .isInstanceOfSatisfying(
+            VmMove.Restart.class,
+            restart ->
+                assertThat(restart.obstacle())
+                    .isEqualTo(obstacle + "; 'cairn apply' corrects that"));
   }
 
   @Test
@@ -77,15 +77,15 @@ class VmMoveTest {
   }
 
   @Test
-  void anOutdatedDrbdScriptStopsTheMove() {
-    assertRefused(
+  void anOutdatedDrbdScriptPreventsAMigration() {
+    assertRestarted(
         withReply(cluster, "host2", "file:" + NodeScript.file().path(), _ -> "exit 0\n"),
         "/usr/local/lib/cairn/drbd.sh on host2 is not of this version of Cairn");
   }
 
   @Test
-  void aFirewallWithoutThePortStopsTheMove() {
-    assertRefused(
+  void aFirewallWithoutThePortPreventsAMigration() {
+    assertRestarted(
         withReply(
             cluster, "host2", "file:/var/lib/cairn/firewall/rules", _ -> "tcp dport 22 accept\n"),
         "the firewall of host2 does not allow TCP port 16516");
@@ -93,21 +93,21 @@ class VmMoveTest {
 
   @Test
   void aMigrationDoesNotHideADueRestart() {
-    assertRefused(
+    assertRestarted(
         withReply(cluster, "host2", DEFINITION, xml -> xml.replace("<vcpu>1", "<vcpu>2")),
         "it is running with another definition than host2 has");
   }
 
   @Test
   void aMigrationDoesNotHideAGrownDisk() {
-    assertRefused(
+    assertRestarted(
         withReply(cluster, "host1", PROBE, said -> said.replaceFirst("size \\d+", "size 4096")),
         "it has not been notified that its disk has grown");
   }
 
   @Test
-  void aTargetWithoutTheVmStopsTheMove() {
-    assertRefused(withReply(cluster, "host2", PROBE, _ -> ""), "it is not defined on host2");
+  void aTargetWithoutTheVmPreventsAMigration() {
+    assertRestarted(withReply(cluster, "host2", PROBE, _ -> ""), "it is not defined on host2");
   }
 
   @Test
