@@ -19,13 +19,21 @@ public class ExamplesTest {
       Set.of(ProblemCode.NO_BACKUP, ProblemCode.UNVERIFIED_DEVICE, ProblemCode.UNPINNED_SERVER);
 
   public static List<Path> examples() throws IOException {
-    try (Stream<Path> files = Files.list(Path.of("examples"))) {
+    return in("examples");
+  }
+
+  static List<Path> referenceSystems() throws IOException {
+    return in("examples/reference");
+  }
+
+  private static List<Path> in(String directory) throws IOException {
+    try (Stream<Path> files = Files.list(Path.of(directory))) {
       return files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList();
     }
   }
 
   @ParameterizedTest
-  @MethodSource("examples")
+  @MethodSource({"examples", "referenceSystems"})
   void everyExampleIsReadWithoutAnyProblem(Path example) throws IOException {
     ParseResult result =
         ClusterFile.parse(example.getFileName().toString(), Files.readString(example));

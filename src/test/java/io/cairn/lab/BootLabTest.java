@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.cluster.ExamplesTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -58,12 +58,8 @@ class BootLabTest {
    */
   static List<Boot> boots() throws IOException {
     List<Boot> boots = new ArrayList<>();
-    try (Stream<Path> examples = Files.list(Path.of("examples"))) {
-      for (Path example :
-          examples
-              .filter(file -> !SKIPPED.contains(file.getFileName().toString()))
-              .sorted()
-              .toList()) {
+    for (Path example : ExamplesTest.examples()) {
+      if (!SKIPPED.contains(example.getFileName().toString())) {
         boots.add(new Boot(example, "debian/12"));
         boots.add(new Boot(example, "debian/13"));
       }

@@ -3,12 +3,14 @@ package io.cairn.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * PostgreSQL from Debian's packages, as examples/database.yaml has it, and a client that writes to
- * its address from a third machine while the database moves and while its node dies.
+ * its address from a third machine while the database moves, its nodes are upgraded, and one dies.
  */
 @Tag("lab")
 @Tag("services")
@@ -52,6 +54,8 @@ class DatabaseLabTest {
     Acknowledged.await(program, 5);
     System.out.println("no answer for " + Acknowledged.silence(program) + " s at the move");
 
+    upgradesWithAReboot(program);
+
     program.cairn("lab", "power", "off", "db2").exits(0);
     program.cairn("failover", "db", "db1", "--yes", "--lab").exits(0);
     Acknowledged.await(program, 5);
@@ -80,5 +84,22 @@ class DatabaseLabTest {
     program.awaitHealthy("database");
     program.cairn("plan", "--lab").exits(0);
     program.cairn("lab", "down").exits(0);
+  }
+
+  /** Each node in turn, while the client writes; the database ends where it was, on db2. */
+  private static void upgradesWithAReboot(Program program) {
+    Supplier<List<String>> boots =
+        () ->
+            Stream.of("db1", "db2")
+                .map(
+                    node -> program.on(node, "cat /proc/sys/kernel/random/boot_id").exits(0).text())
+                .toList();
+    List<String> before = boots.get();
+    program.cairn("upgrade", "db1", "db2", "--reboot", "--yes", "--lab").exits(0);
+    assertThat(boots.get()).doesNotContainAnyElementsOf(before);
+    program.cairn("move", "db", "db2", "--yes", "--lab").exits(0);
+    Acknowledged.await(program, 5);
+    System.out.println(
+        "no answer for " + Acknowledged.silence(program) + " s at the upgrade at most");
   }
 }

@@ -1,0 +1,39 @@
+package io.cairn.lab;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The systems of examples/reference, each through its {@link ReferenceScenarios scenario}. */
+@Tag("lab")
+@Tag("reference")
+class ReferenceLabTest {
+  private static final List<String> ALL =
+      List.of("a0", "a1", "a2", "a3", "a4-drbd", "a4-gfs2", "a4-gluster");
+
+  /** All; one of them with {@code -Dcairn.turn=NUMBER} or {@code -Dcairn.reference=NAME}. */
+  static List<String> systems() {
+    Integer turn = Integer.getInteger("cairn.turn");
+    String name =
+        System.getProperty("cairn.reference", turn == null ? "" : ALL.get(turn % ALL.size()));
+    return name.isEmpty() ? ALL : List.of(name);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("systems")
+  void doesItsJobAndSurvivesABlackout(String name) throws IOException {
+    ReferenceSystem lab = new ReferenceSystem(name);
+    switch (name) {
+      case "a0" -> ReferenceScenarios.a0(lab);
+      case "a1" -> ReferenceScenarios.a1(lab);
+      case "a2" -> ReferenceScenarios.a2(lab);
+      case "a3" -> ReferenceScenarios.a3(lab);
+      case "a4-drbd" -> ReferenceScenarios.a4Drbd(lab);
+      case "a4-gfs2" -> ReferenceScenarios.a4Gfs2(lab);
+      default -> ReferenceScenarios.a4Gluster(lab);
+    }
+    lab.program().cairn("lab", "down").exits(0);
+  }
+}

@@ -1,0 +1,229 @@
+package io.cairn.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cairn.shell.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The job that each system of docs/reference-systems.md exists for. */
+final class ReferenceScenarios {
+  private ReferenceScenarios() {}
+
+  /** Containers and a KVM guest in the system's own volume group. */
+  static void a0(ReferenceSystem lab) throws IOException {
+    String foreign =
+        "lvs --noheadings --options lv_uuid,seg_pe_ranges VG1/bootlv VG1/swaplv VG1/rootlv";
+    String install = Files.readString(Path.of("examples/reference/a0-install.sh"));
+    lab.program().cairn("lab", "up", "--no-apply").exits(0);
+    List.of("livenode1", "livenode2", "livenode3").parallelStream()
+        .forEach(node -> lab.on(node, install));
+    String before = lab.on("livenode1", foreign);
+    lab.run("apply");
+    lab.assertSettled();
+    Marks.await(lab.program(), "livenode1", "starts=x\n");
+
+    restores(lab, "client1", "livenode1", "client1");
+    lab.run("grow", "cachedlv", "+512M");
+    lab.run("grow", "cachedDRBDthinpool", "+512M");
+    grows(lab, "LXC_CLIENT2LV", "livenode1", "client2");
+    lab.run("move", "vm", "livenode3");
+    assertThat(lab.on("livenode3", "virsh domstate vm")).contains("running");
+
+    lab.blackout();
+    assertThat(lab.on("livenode1", foreign)).isEqualTo(before);
+    assertThat(inside(lab, "livenode1", "client1", "cat /root/state")).isEqualTo("kept\n");
+  }
+
+  /** Snapshots above and below DRBD, and growth from the cached volume up to the container. */
+  static void a1(ReferenceSystem lab) throws IOException {
+    up(lab);
+    restores(lab, "my-container-lv", "livenode5", "my-container");
+    restores(lab, "DRBDLV1", "livenode5", "my-container");
+
+    for (String layer : List.of("cachedlv", "DRBDpool", "DRBDLV1", "VPSthinpool")) {
+      lab.run("grow", layer, "+256M");
+    }
+    grows(lab, "my-container-lv", "livenode5", "my-container");
+
+    lab.blackout();
+    lab.run("move", "my-container", "livenode7");
+    assertThat(inside(lab, "livenode7", "my-container", "cat /root/state")).isEqualTo("kept\n");
+  }
+
+  /** The standby takes the database's container over, and gives it back. */
+  static void a2(ReferenceSystem lab) throws IOException {
+    up(lab);
+    restores(lab, "mysql", "node1", "mysql");
+    lab.power("off", List.of("node1"));
+    lab.run("failover", "mysql", "node2");
+    inside(lab, "node2", "mysql", "echo later >> /root/state && sync");
+    lab.power("on", List.of("node1"));
+    lab.run("rejoin", "node1");
+    lab.run("move", "mysql", "node1");
+
+    lab.blackout();
+    assertThat(inside(lab, "node1", "mysql", "cat /root/state")).isEqualTo("kept\nlater\n");
+  }
+
+  /** Takeover and failback without a command, over a delayed link. */
+  static void a3(ReferenceSystem lab) throws IOException {
+    String guests = "xl list web1 > /dev/null 2>&1 && xl list web2 > /dev/null 2>&1";
+    String busy = "systemctl is-active --quiet busy.service";
+    assertThat(lab.program().cairn("lab", "up").text()).contains("KVM-05");
+    lab.power("cycle", List.of("milo1", "milo2"));
+    lab.run("apply");
+    lab.program()
+        .cairn("lab", "link", "delay", "milo1", "milo2", "--ms", "40", "--mbit", "100")
+        .exits(0);
+    lab.assertSettled();
+    lab.on("milo1", guests);
+    lab.on("milo2", busy);
+    String written = lab.program().write("milo1", "/mnt/lvm1/orders");
+
+    lab.power("off", List.of("milo1"));
+    lab.awaitOn("milo2", guests);
+    lab.on("milo2", "! " + busy);
+    assertThat(lab.on("milo2", "sha256sum /mnt/lvm1/orders")).isEqualTo(written);
+
+    lab.power("on", List.of("milo1"));
+    lab.awaitOn("milo1", guests);
+    lab.awaitOn("milo2", busy);
+    lab.on("milo2", "! xl list web1 && ! xl list web2");
+
+    lab.blackout();
+    lab.on("milo1", guests);
+  }
+
+  /** A file survives the loss of the instance that wrote it. */
+  static void a4Drbd(ReferenceSystem lab) throws IOException {
+    up(lab);
+    String written = lab.program().write("drbd0", "/drbd/orders");
+    lab.power("off", List.of("drbd0"));
+    lab.run("failover", "drbd", "drbd1");
+    lab.power("on", List.of("drbd0"));
+    lab.run("rejoin", "drbd0");
+
+    lab.blackout();
+    assertThat(lab.on("drbd1", "sha256sum /drbd/orders")).isEqualTo(written);
+  }
+
+  /** Both web heads serve one page, and one goes on under load while the other dies. */
+  static void a4Gfs2(ReferenceSystem lab) throws IOException {
+    List<String> heads = List.of("drbd0", "drbd1");
+    up(lab);
+    lab.on("drbd1", "echo hello > /clustered/page && sync /clustered/page");
+    serve(lab, heads);
+
+    losesUnderLoad(lab, "drbd1", "drbd0");
+    serve(lab, List.of("drbd0"));
+    // the fence device has powered the node on again
+    lab.assertSettled();
+
+    lab.blackout();
+    serve(lab, heads);
+  }
+
+  /**
+   * Both web heads go on under load while a brick server dies; then the volume gets a third pair.
+   */
+  static void a4Gluster(ReferenceSystem lab) throws IOException {
+    List<String> heads = List.of("webHead0", "webHead1");
+    up(lab);
+    lab.on(
+        "webHead1",
+        "cd /webData && echo hello > page && for n in $(seq 40); do echo $n > f$n; done && sync");
+    serve(lab, heads);
+    assertThat(lab.on("gluster-00", "ss -Htn state established '( sport = :24007 )'"))
+        .contains("192.168.25.2", "192.168.50.15");
+
+    losesUnderLoad(lab, "gluster-00", "webHead0");
+    serve(lab, heads);
+    lab.power("on", List.of("gluster-00"));
+    lab.assertSettled();
+
+    long before = size(lab.on("webHead0", "df --output=size /webData"));
+    lab.program().cairn("load", "webData", "--for", "15s", "--lab").exits(0);
+    lab.edit("gluster-03]", "gluster-03, gluster-04, gluster-05]");
+    lab.edit(
+        "\n\nnetworks:",
+        """
+
+          gluster-04: { address: 192.168.25.7, disks: { glusterbrick: 1G } }
+          gluster-05: { address: 192.168.25.8, disks: { glusterbrick: 1G } }
+
+        networks:""");
+    up(lab);
+    assertThat(size(lab.on("webHead0", "df --output=size /webData"))).isGreaterThan(before * 7 / 5);
+    lab.program().cairn("load", "webData", "--for", "15s", "--lab").exits(0);
+    lab.on("gluster-04", "ls /exports/glusterlv00/webData/f*");
+
+    lab.blackout();
+    serve(lab, heads);
+    lab.on("webHead0", "for n in $(seq 40); do grep -qx $n /webData/f$n || exit; done");
+  }
+
+  private static void up(ReferenceSystem lab) throws IOException {
+    lab.program().cairn("lab", "up").exits(0);
+    lab.assertSettled();
+  }
+
+  private static String inside(ReferenceSystem lab, String node, String container, String script) {
+    return lab.on(
+        node, Shell.join(List.of("lxc-attach", "--name", container, "--", "sh", "-c", script)));
+  }
+
+  /** A snapshot of that layer brings a file of the container back. */
+  private static void restores(ReferenceSystem lab, String layer, String node, String container) {
+    inside(lab, node, container, "echo kept > /root/state");
+    lab.program().cairn("snapshot", "create", layer, "good", "--lab").exits(0);
+    inside(lab, node, container, "echo damaged > /root/state");
+    lab.run("snapshot", "restore", layer, "good");
+    assertThat(inside(lab, node, container, "cat /root/state")).isEqualTo("kept\n");
+  }
+
+  private static void grows(ReferenceSystem lab, String layer, String node, String container) {
+    long before = size(inside(lab, node, container, "df --output=size /"));
+    lab.run("grow", layer, "+128M");
+    assertThat(size(inside(lab, node, container, "df --output=size /")))
+        .isGreaterThan(before + 100_000);
+  }
+
+  /** The KiB in the output of df(1). */
+  private static long size(String df) {
+    return Long.parseLong(df.lines().toList().getLast().strip());
+  }
+
+  private static void serve(ReferenceSystem lab, List<String> heads) {
+    for (String head : heads) {
+      assertThat(lab.on(head, "wget -q -T 300 -t 1 -O - http://localhost/page"))
+          .isEqualTo("hello\n");
+    }
+  }
+
+  /** Cuts the server's power while wrk requests the page from that web head. */
+  private static void losesUnderLoad(ReferenceSystem lab, String server, String head) {
+    CompletableFuture<Program.Said> load =
+        CompletableFuture.supplyAsync(
+            () ->
+                lab.program()
+                    .cairn(
+                        "load",
+                        "nginx",
+                        "--from",
+                        head,
+                        "--url",
+                        "http://localhost/page",
+                        "--for",
+                        "90s",
+                        "--lab"));
+    lab.awaitOn(head, "pgrep -x wrk && grep -q 'GET /page.* 200 ' /var/log/nginx/access.log");
+    lab.power("off", List.of(server));
+    // requests that wait for the dead server time out (exit code 2), but none gets an error page
+    assertThat(load.join().exit()).isIn(0, 2);
+    lab.on(head, "! grep 'GET /page.*\" [45][0-8][0-9] ' /var/log/nginx/access.log");
+  }
+}

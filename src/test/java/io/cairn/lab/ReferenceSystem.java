@@ -1,0 +1,72 @@
+package io.cairn.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cairn.engine.Stack;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.NodeName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A file of examples/reference in the lab, with the checks that every such system has to pass. */
+final class ReferenceSystem {
+  private final Program program;
+
+  ReferenceSystem(String name) throws IOException {
+    program = Program.ofCopy("examples/reference/" + name + ".yaml");
+    program.cairn("lab", "down").exits(0);
+  }
+
+  Program program() {
+    return program;
+  }
+
+  /** Runs a command against the lab without a question, and expects it to succeed. */
+  String run(String... command) {
+    return program
+        .cairn(
+            Stream.concat(Stream.of(command), Stream.of("--yes", "--lab")).toArray(String[]::new))
+        .exits(0)
+        .text();
+  }
+
+  String on(String node, String script) {
+    return program.on(node, script).exits(0).text();
+  }
+
+  /** Runs the script until it succeeds. */
+  void awaitOn(String node, String script) {
+    on(node, "until %s; do sleep 3; done".formatted(script));
+  }
+
+  void assertSettled() throws IOException {
+    program.awaitHealthy(cluster().name().text());
+    program.cairn("plan", "--lab").exits(0);
+  }
+
+  void power(String state, List<String> nodes) {
+    nodes.forEach(node -> program.cairn("lab", "power", state, node).exits(0));
+  }
+
+  /** Cuts the power of all nodes; the cluster has to come back without a command. */
+  void blackout() throws IOException {
+    List<String> nodes = cluster().nodes().keySet().stream().map(NodeName::text).toList();
+    power("off", nodes);
+    program.cairn("lab", "up", "--no-apply").exits(0);
+    assertSettled();
+  }
+
+  void edit(String from, String to) throws IOException {
+    Path file = Path.of(program.file());
+    String text = Files.readString(file);
+    assertThat(text).contains(from);
+    Files.writeString(file, text.replace(from, to));
+  }
+
+  private Cluster cluster() throws IOException {
+    return Stack.file(Files.readString(Path.of(program.file()))).context().cluster();
+  }
+}
