@@ -38,7 +38,7 @@ class ArchitectureTest {
 
   /** The subpackages of {@code engine} that are the contract, and no engine themselves. */
   private static final Set<String> CONTRACT =
-      Set.of("fact", "step", "systemd", "readiness", "snapshot");
+      Set.of("fact", "step", "systemd", "readiness", "snapshot", "files");
 
   /** The packages that every other one may use. */
   private static final Set<String> BASE = Set.of("graph", "shell", "diagnostic");

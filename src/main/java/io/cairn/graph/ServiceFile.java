@@ -34,6 +34,11 @@ public record ServiceFile(
     }
   }
 
+  /** Whether systemd must read its unit files again after a change. */
+  public boolean isUnitFile() {
+    return path.contains("/systemd/system/");
+  }
+
   /** Without the text, which may be a secret. */
   @Override
   public String toString() {

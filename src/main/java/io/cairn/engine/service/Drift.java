@@ -165,7 +165,8 @@ record Drift(Layer.Service layer, Context context) {
                 digests.put(
                     line.group(3), Objects.requireNonNullElse(line.group(1), line.group(2))));
     // declared files may be anywhere
-    FileFacts.of(layer, facts)
+    FileChanges.of(layer, facts)
+        .seen()
         .files()
         .forEach(
             (path, found) -> {

@@ -1,22 +1,71 @@
 package io.cairn.engine.service;
 
 import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.fact.Probe;
+import io.cairn.engine.files.FileFacts;
 import io.cairn.graph.Layer;
 import io.cairn.graph.ServiceFile;
-import io.cairn.shell.Printable;
-import java.util.ArrayList;
+import io.cairn.shell.Reply;
+import io.cairn.shell.Script;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The differences between a service's declared files and those of one node. */
-record FileChanges(List<ServiceFile> files, FileFacts seen) {
+/**
+ * The differences between a service's declared files and those of one node.
+ *
+ * @param owed the reload or restart that an interrupted apply left undone
+ */
+record FileChanges(
+    List<ServiceFile> files, FileFacts seen, boolean canReload, Optional<Activation> owed) {
+  /** The way in which a running service takes up its files. */
+  enum Activation {
+    RELOAD,
+    RESTART;
+
+    String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** Below /run: after a reboot the service has read its files anyway. */
+  static String marker(Layer.Service layer) {
+    return "/run/cairn/files/" + layer.unit() + ".owed";
+  }
+
+  private static String name(Layer.Service layer) {
+    return "service-files:" + layer.name();
+  }
+
+  static Probe probe(Layer.Service layer) {
+    return new Probe(
+        name(layer),
+        FileFacts.script(layer.files())
+            + Script.of(
+                    """
+                systemctl show --property=CanReload -- @unit@
+                [ ! -e @marker@ ] || sed 's/^/owed /' @marker@
+                """)
+                .with("unit", layer.unit())
+                .with("marker", marker(layer))
+                .text());
+  }
+
   static FileChanges of(Layer.Service layer, NodeFacts facts) {
-    FileFacts seen = FileFacts.of(layer, facts);
-    return new FileChanges(layer.files().stream().filter(seen::differs).toList(), seen);
+    List<String> lines = facts.reply(name(layer)).map(Reply::out).orElse("").lines().toList();
+    FileFacts seen = FileFacts.parse(layer.files(), lines);
+    return new FileChanges(
+        layer.files().stream().filter(seen::differs).toList(),
+        seen,
+        lines.contains("CanReload=yes"),
+        Stream.of(Activation.RESTART, Activation.RELOAD)
+            .filter(kind -> lines.contains("owed " + kind.word()))
+            .findFirst());
   }
 
   boolean isNothing() {
-    return files.isEmpty() && seen.owed().isEmpty();
+    return files.isEmpty() && owed.isEmpty();
   }
 
   boolean createsAll() {
@@ -25,52 +74,13 @@ record FileChanges(List<ServiceFile> files, FileFacts seen) {
 
   /** Whether systemd must read its unit files again. A unit's new settings need a restart. */
   boolean touchesUnits() {
-    return files.stream().anyMatch(FileChanges::isUnitFile);
-  }
-
-  static boolean isUnitFile(ServiceFile file) {
-    return file.path().contains("/systemd/system/");
+    return files.stream().anyMatch(ServiceFile::isUnitFile);
   }
 
   boolean needsRestart() {
-    return !seen.canReload()
+    return !canReload
         || touchesUnits()
-        || seen.owed().equals(Optional.of(FileFacts.Activation.RESTART))
+        || owed.equals(Optional.of(Activation.RESTART))
         || files.stream().anyMatch(ServiceFile::restarts);
-  }
-
-  /** For each file a heading, and the changed lines unless it is a secret. */
-  List<String> diff() {
-    return files.stream().flatMap(file -> diff(file).stream()).map(Printable::line).toList();
-  }
-
-  private List<String> diff(ServiceFile file) {
-    Optional<FileFacts.Found> found = seen.found(file);
-    String permissions =
-        found
-                .map(FileFacts.Found::permissions)
-                .filter(old -> !old.equals(file.permissions()))
-                .map(old -> old + " -> ")
-                .orElse("")
-            + file.permissions();
-    List<String> lines = new ArrayList<>(List.of(file.path() + " (" + permissions + ")"));
-    if (seen.hasText(file)) {
-      return lines;
-    }
-    if (file.isSecret()) {
-      lines.add(" the secret from " + file.from().orElseThrow() + " is not shown");
-      return lines;
-    }
-    List<String> changed =
-        LineDiff.of(found.flatMap(FileFacts.Found::text).orElse(""), file.text().orElseThrow());
-    if (found.filter(FileFacts.Found::isWithheld).isPresent()) {
-      lines.add(" the previous text is not shown, because it may contain a secret");
-    } else if (found.isPresent() && found.get().text().isEmpty()) {
-      lines.add(" the previous text is too large to show");
-    } else if (found.isPresent() && changed.isEmpty()) {
-      lines.add(" only the line ends differ");
-    }
-    lines.addAll(changed);
-    return lines;
   }
 }

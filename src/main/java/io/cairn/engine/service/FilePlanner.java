@@ -2,7 +2,11 @@ package io.cairn.engine.service;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.service.FileFacts.Activation;
+import io.cairn.engine.files.FileDiff;
+import io.cairn.engine.files.FileFacts;
+import io.cairn.engine.files.FileStage;
+import io.cairn.engine.files.SecretRecord;
+import io.cairn.engine.service.FileChanges.Activation;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
@@ -56,7 +60,7 @@ record FilePlanner(Layer.Service layer, NodeName node, Context context) {
   /** Empty where the service is not to run, or gets its first start from another step. */
   private Optional<Activation> activation(FileChanges changes, ServiceFacts service) {
     // an interrupted apply may have stopped the service, and left its rollback undone
-    boolean hasRun = service.isUp() || changes.seen().owed().isPresent();
+    boolean hasRun = service.isUp() || changes.owed().isPresent();
     if (changes.isNothing() || !hasRun || !active().contains(node)) {
       return Optional.empty();
     }
@@ -95,13 +99,8 @@ record FilePlanner(Layer.Service layer, NodeName node, Context context) {
     return needs;
   }
 
-  /** In memory, so that no copy of a secret stays on a disk. */
-  private String stage() {
-    return "/run/cairn/files/" + layer.unit();
-  }
-
-  private String staged(ServiceFile file) {
-    return stage() + "/" + layer.files().indexOf(file);
+  private FileStage stage() {
+    return new FileStage(layer.unit(), layer.files());
   }
 
   private Condition uploaded() {
@@ -134,11 +133,7 @@ record FilePlanner(Layer.Service layer, NodeName node, Context context) {
   private Step upload(ServiceFile file) {
     return Step.layer(layer.name(), "secret-" + layer.files().indexOf(file), node)
         .says("Upload the secret for " + file.path(), "the node does not have it as declared")
-        .uploads(
-            file,
-            Command.script(
-                "mkdir -p %1$s\nchmod 700 %1$s\nbase64 --decode > %2$s"
-                    .formatted(Shell.quote(stage()), Shell.quote(staged(file)))))
+        .uploads(file, Command.script(stage().receive(file, "base64 --decode")))
         .needs(prerequisites())
         .provides(uploaded())
         .build();
@@ -155,7 +150,7 @@ record FilePlanner(Layer.Service layer, NodeName node, Context context) {
                 activation.equals(Optional.of(Activation.RESTART))
                     ? Effect.DISRUPTIVE
                     : Effect.SAFE)
-            .diff(changes.diff())
+            .diff(new FileDiff(changes.seen()).of(changes.files()))
             .runs(
                 changes.files().stream()
                     .filter(file -> !file.isSecret())
@@ -194,29 +189,14 @@ record FilePlanner(Layer.Service layer, NodeName node, Context context) {
 
   private Command staging(ServiceFile file) {
     return Command.put(
-        ManagedFile.verbatim(staged(file), file.text().orElseThrow()).withMode("0600"));
+        ManagedFile.verbatim(stage().staged(file), file.text().orElseThrow()).withMode("0600"));
   }
 
   private String script(FileChanges changes, Optional<Activation> activation, boolean answers) {
     List<String> calls = new ArrayList<>();
-    for (ServiceFile file : changes.files()) {
-      ServiceFile.Permissions wanted = file.permissions();
-      calls.add(
-          Shell.join(
-              List.of(
-                  "add",
-                  staged(file),
-                  wanted.owner() + ":" + wanted.group(),
-                  wanted.mode(),
-                  file.path(),
-                  file.isSecret() ? "secret" : "text")));
-    }
+    changes.files().forEach(file -> calls.add(stage().add(file)));
     if (active().isEmpty() || active().contains(node)) {
-      // also those of unchanged files: one file may include another
-      layer.files().stream()
-          .flatMap(file -> file.validate().stream())
-          .distinct()
-          .forEach(command -> calls.add(Shell.join(List.of("validate", command))));
+      calls.addAll(stage().validations());
     }
     calls.add(
         Shell.join(
@@ -226,15 +206,15 @@ record FilePlanner(Layer.Service layer, NodeName node, Context context) {
                 answers ? "undo" : "keep")));
     return Script.resource(FilePlanner.class, "write-files.sh")
         .withoutFinalNewline()
-        .with("stage", stage())
-        .with("marker", FileFacts.marker(layer))
-        .with("previous", stage() + ".previous")
-        .with("record", SecretRecord.PATH)
+        .withShell(
+            "functions",
+            stage()
+                .functions(
+                    stage().directory() + ".previous",
+                    "on the node",
+                    changes.touchesUnits() || changes.owed().isPresent()))
+        .with("marker", FileChanges.marker(layer))
         .with("below", ServiceUnit.below(layer, context.cluster()))
-        .with("replaced", ManagedFile.BACKUPS)
-        .withShell("hasSecret", SecretRecord.HAS_ANY)
-        .withShell("touchesUnits", changes.touchesUnits() || changes.seen().owed().isPresent())
-        .withShell("resolve", FileFacts.RESOLVE)
         .withShell(
             "check",
             activation.map(_ -> new ServiceCheck(layer, context.cluster()).functions()).orElse(""))

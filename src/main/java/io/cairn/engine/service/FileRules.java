@@ -5,6 +5,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.files.FileFacts;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.ServiceFile;
@@ -22,7 +23,7 @@ record FileRules(Layer.Service layer, Context context) {
   }
 
   private List<Finding> on(NodeName node, NodeFacts facts) {
-    FileFacts seen = FileFacts.of(layer, facts);
+    FileFacts seen = FileChanges.of(layer, facts).seen();
     boolean isInstalled = ServiceFacts.of(layer, facts).missing().isEmpty();
     List<Finding> findings = new ArrayList<>();
     for (ServiceFile file : layer.files()) {

@@ -1,5 +1,6 @@
 package io.cairn.engine.service;
 
+import io.cairn.engine.files.SecretRecord;
 import io.cairn.engine.readiness.ReadinessProbe;
 import io.cairn.engine.systemd.MemberUnits;
 import io.cairn.graph.Cluster;

@@ -3,6 +3,7 @@ package io.cairn.engine.service;
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.Distribution;
 import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.files.SecretRecord;
 import io.cairn.engine.readiness.ReadinessProbe;
 import io.cairn.engine.step.AptCommands;
 import io.cairn.engine.step.Command;
@@ -17,6 +18,7 @@ import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.ServiceFile;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
@@ -181,7 +183,7 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
             .needs(Condition.node("packages", node), installed())
             // one of the files may be the unit itself
             .needs(
-                layer.files().stream().noneMatch(FileChanges::isUnitFile)
+                layer.files().stream().noneMatch(ServiceFile::isUnitFile)
                     ? List.of()
                     : List.of(FilePlanner.written(layer, node)))
             .provides(Condition.ready(layer.name(), node))

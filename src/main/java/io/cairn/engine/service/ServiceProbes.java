@@ -26,7 +26,7 @@ final class ServiceProbes {
       probes.add(Probe.file(ServiceUnit.path(layer)));
       probes.add(new Probe(service(layer), script(layer, cluster), List.of(layer.unit())));
       if (!layer.files().isEmpty()) {
-        probes.add(FileFacts.probe(layer));
+        probes.add(FileChanges.probe(layer));
       }
     }
     if (ServiceRestoreCheck.isOn(node, cluster)) {

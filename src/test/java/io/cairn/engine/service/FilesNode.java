@@ -80,7 +80,7 @@ final class FilesNode {
   }
 
   private static String probe(Stack stack) {
-    return "(set +eu\n" + FileFacts.probe((Layer.Service) stack.layer("app")).script() + "\n)\n";
+    return "(set +eu\n" + FileChanges.probe((Layer.Service) stack.layer("app")).script() + "\n)\n";
   }
 
   static Plan plan(Stack stack) {

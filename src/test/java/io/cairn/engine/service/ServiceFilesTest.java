@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Stack;
 import io.cairn.engine.address.AddressEngine;
+import io.cairn.engine.files.SecretRecord;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.pacemaker.MaintenanceMode;
 import io.cairn.engine.step.Effect;

@@ -1,4 +1,4 @@
-## The probe for a service's files. A text that may contain a secret never leaves the node.
+## The probe for declared files. A text that may contain a secret never leaves the node.
 # shellcheck disable=SC2154
 @resolve@
 largest=@largest@ record=@record@
@@ -32,5 +32,3 @@ report() { # PATH secret|text
   echo "file $1 $(stat --format='%U %G %04a' -- "$path") $digest $text"
 }
 @files@
-systemctl show --property=CanReload -- @unit@
-[ ! -e @marker@ ] || sed 's/^/owed /' @marker@

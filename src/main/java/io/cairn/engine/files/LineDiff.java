@@ -1,4 +1,4 @@
-package io.cairn.engine.service;
+package io.cairn.engine.files;
 
 import java.util.ArrayList;
 import java.util.List;
