@@ -52,10 +52,13 @@ debian() { # suite variant packages output hooks...
 
 # Beside the node's: each keeps a processor busy.
 container=$work/$container_suite.tar
+archive=/usr/share/cairn/container-packages
 {
   debian "$container_suite" essential "$(words "$recipe/container-packages")" "$container" \
     --customize-hook="upload '$recipe/customize-container' /tmp/customize" \
-    --customize-hook='chroot "$1" sh /tmp/customize && rm "$1/tmp/customize"' &&
+    --customize-hook='chroot "$1" sh /tmp/customize && rm "$1/tmp/customize"' \
+    --customize-hook="tar-out $archive '$work/archive.tar'" \
+    --customize-hook="rm \"\$1\"$archive/*" &&
     zstd -q -T0 -10 --rm "$container"
 } &
 container_pid=$!
@@ -77,13 +80,16 @@ wait "$container_pid"
 echo "node image: disk, kernel, initrd"
 case $container_suite in bookworm) release=12 ;; trixie) release=13 ;; *) release=$container_suite ;; esac
 as_root sh -eu -c '
-  out=$1 work=$2 container=$3 release=$4
+  out=$1 work=$2 container=$3 release=$4 archive=$5
   root=$work/root
   mkdir "$root"
   tar --extract --numeric-owner --preserve-permissions --xattrs --xattrs-include="*" \
     --exclude="./dev/*" --file="$work/node.tar" --directory="$root"
   rm "$work/node.tar"
   install -D -m 0644 "$container" "$root/usr/share/cairn/images/debian-$release.tar.zst"
+  tar --extract --numeric-owner --preserve-permissions --file="$work/archive.tar" --directory="$root${archive%/*}"
+  # Every container includes this directory through common.conf. In another image the mount point is missing.
+  echo "lxc.mount.entry = $archive ${archive#/} none bind,optional 0 0" > "$root/usr/share/lxc/config/common.conf.d/lab.conf"
   kernel=$(ls "$root/usr/lib/modules")
   chroot "$root" dpkg-query --show > "$out/packages.txt"
 
@@ -109,5 +115,5 @@ as_root sh -eu -c '
   mkdir -p "$root/var/cache/apt/archives/partial" "$root/var/lib/apt/lists/partial"
   mke2fs -q -F -t ext4 -L system -m 0 -O ^metadata_csum_seed,^orphan_file -E lazy_itable_init=1,lazy_journal_init=1,root_owner=0:0 -d "$root" "$out/system.raw"
   rm -rf "$root"
-' - "$out" "$work" "$container.zst" "$release"
+' - "$out" "$work" "$container.zst" "$release" "$archive"
 rm -rf "$work"
