@@ -232,6 +232,9 @@ public enum Code implements MessageCode {
   LXC_UNDECLARED("LXC-07", "Created by Cairn, but not in the cluster file"),
   LXC_IMAGE_CHANGED("LXC-08", "Image of an existing container changed"),
   LXC_WRITABLE_DIRECTORY("LXC-09", "Users of the node can replace containers"),
+  LXC_CONTENTS_UNREADABLE("LXC-10", "Packages and files of a container cannot be read"),
+  LXC_FILE_UNKNOWN("LXC-11", "The text of a container's missing file is unknown"),
+  LXC_FILE_HAS_NO_PLACE("LXC-12", "A file has no place in the container"),
 
   NET_INTERFACE_MISSING("NET-01", "Interface missing"),
   NET_ADDRESS_IN_USE("NET-02", "Address in use elsewhere"),

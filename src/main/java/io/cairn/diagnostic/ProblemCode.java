@@ -117,6 +117,7 @@ public enum ProblemCode implements MessageCode {
   SECRET_IN_FILE("FILE-143", MEANING, "Secret in the cluster file"),
   FILE_PLACE("FILE-144", MEANING, "Path cannot hold a service's file"),
   SERVICE_PLACEMENT("FILE-145", MEANING, "Service cannot be placed like that"),
+  CONTAINER_FILE_PLACE("FILE-160", MEANING, "Path cannot hold a container's file"),
 
   STORAGE_NETWORK("FILE-154", MEANING, "GlusterFS servers do not share the storage network"),
   BRICK_COUNT("FILE-98", MEANING, "Node count does not match the replica count"),

@@ -423,7 +423,8 @@ public sealed interface Layer {
       Privilege privilege,
       List<SnapshotSchedule> snapshots,
       Optional<Readiness> ready,
-      Optional<LayerName> yields)
+      Optional<LayerName> yields,
+      ContainerContents contents)
       implements Guest {
     public Lxc {
       snapshots = List.copyOf(snapshots);

@@ -3,13 +3,14 @@ package io.cairn.graph;
 import java.util.Optional;
 
 /**
- * A configuration file of a service, the same on all its nodes.
+ * A configuration file of a service, the same on all its nodes, or of a container.
  *
  * @param path absolute; one directory name may contain {@code *}, as for a version number
  * @param text empty if {@code from} names a file that cannot be read
  * @param from the file on the workstation, as the cluster file names it
  * @param validate a command that must succeed with the new file before it is put in place
  * @param restarts whether a change needs a restart of the service instead of a reload
+ * @param onChange in a container, the command that runs after a change
  */
 public record ServiceFile(
     String path,
@@ -18,7 +19,8 @@ public record ServiceFile(
     Permissions permissions,
     Optional<String> validate,
     boolean isSecret,
-    boolean restarts) {
+    boolean restarts,
+    Optional<String> onChange) {
   /** The maximum size in bytes: every survey reads the file from every node. */
   public static final int LARGEST = 1 << 18;
 

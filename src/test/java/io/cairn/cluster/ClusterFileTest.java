@@ -10,6 +10,7 @@ import io.cairn.diagnostic.ProblemCode;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.ClusterName;
+import io.cairn.graph.ContainerContents;
 import io.cairn.graph.DevicePath;
 import io.cairn.graph.DrbdOptions;
 import io.cairn.graph.Failover;
@@ -266,7 +267,8 @@ class ClusterFileTest {
         Privilege.PRIVILEGED,
         List.of(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        ContainerContents.NONE);
   }
 
   private static Layer store() {

@@ -37,6 +37,7 @@ class BootLabTest {
           "gluster.yaml",
           "backup.yaml",
           "compose.yaml",
+          "container.yaml",
           "alerts.yaml",
           "web.yaml");
 

@@ -3,6 +3,7 @@ package io.cairn.view;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.ClusterName;
+import io.cairn.graph.ContainerContents;
 import io.cairn.graph.DevicePath;
 import io.cairn.graph.DrbdOptions;
 import io.cairn.graph.Failover;
@@ -100,7 +101,8 @@ public final class Erp {
         Privilege.UNPRIVILEGED,
         List.of(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        ContainerContents.NONE);
   }
 
   public static LayerName layer(String name) {

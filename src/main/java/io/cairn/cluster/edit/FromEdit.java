@@ -12,13 +12,13 @@ import io.cairn.graph.Layer;
 import io.cairn.graph.ServiceFile;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * An edit that replaces each {@code from} with the {@code content} that it stands for, so that the
@@ -30,9 +30,13 @@ public final class FromEdit {
   /** The edited text; the text itself if the edit would change the cluster, as an alias can. */
   public static String inlined(String text, Cluster cluster) {
     Map<String, String> texts = new HashMap<>();
-    files(cluster)
-        .filter(file -> file.from().isPresent() && !file.isSecret())
-        .forEach(file -> file.text().ifPresent(content -> texts.put(file.path(), content)));
+    for (Layer layer : cluster.layers().values()) {
+      files(layer).stream()
+          .filter(file -> file.from().isPresent() && !file.isSecret())
+          .forEach(
+              file ->
+                  file.text().ifPresent(content -> texts.put(layer.name() + file.path(), content)));
+    }
     if (texts.isEmpty()) {
       return text;
     }
@@ -78,14 +82,14 @@ public final class FromEdit {
     return file.word(ServiceFileGrammar.CONTENT).map(Value.Word::text);
   }
 
-  private static Stream<ServiceFile> files(Cluster cluster) {
-    return cluster.layers().values().stream()
-        .flatMap(
-            layer ->
-                layer instanceof Layer.Service service ? service.files().stream() : Stream.empty());
+  private static List<ServiceFile> files(Layer layer) {
+    if (layer instanceof Layer.Lxc container) {
+      return container.contents().files();
+    }
+    return layer instanceof Layer.Service service ? service.files() : List.of();
   }
 
-  /** The files of all services by path; none if the text has an error. */
+  /** All files by their layer's name followed by their path; none if the text has an error. */
   private static Map<String, Value.Fields> entries(String text) {
     Problems problems = new Problems("", text);
     Map<String, Value.Fields> entries = new HashMap<>();
@@ -97,8 +101,10 @@ public final class FromEdit {
             form ->
                 Draft.of(form, Map.of())
                     .layers()
-                    .values()
-                    .forEach(layer -> entries.putAll(ServiceFileGrammar.entries(layer))));
+                    .forEach(
+                        (name, layer) ->
+                            ServiceFileGrammar.entries(layer)
+                                .forEach((path, file) -> entries.put(name + path, file))));
     return entries;
   }
 

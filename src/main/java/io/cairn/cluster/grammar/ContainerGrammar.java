@@ -10,15 +10,24 @@ import static io.cairn.cluster.grammar.LayerGrammar.typeKey;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
+import io.cairn.graph.ContainerContents;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NetworkName;
 import io.cairn.graph.Privilege;
+import io.cairn.graph.ServiceFile;
 import io.cairn.graph.net.Subnet;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The grammar of the LXC container type. */
-final class ContainerGrammar {
+public final class ContainerGrammar {
+  public static final String SSH_KEYS = "ssh-keys";
+
   static final LayerType LXC =
       new LayerType(
           "lxc",
@@ -63,6 +72,19 @@ final class ContainerGrammar {
                       "false",
                       "Whether the container is privileged: root in the container is root on the node.",
                       "false"),
+                  Key.optional(
+                      "packages",
+                      new Shape.ListOf(TextRule.PACKAGE),
+                      "none",
+                      "The [packages](../containers.md#packages) to install in the container, with its own apt.",
+                      "[mariadb-server]"),
+                  ServiceFileGrammar.IN_CONTAINER,
+                  Key.optional(
+                      SSH_KEYS,
+                      new Shape.ListOf(TextRule.USER_KEY),
+                      "none",
+                      "The [public keys](../containers.md#ssh-keys) that may log in as root. They replace root's `authorized_keys`, and `openssh-server` is installed.",
+                      "[ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA anna]"),
                   ReadyGrammar.ready(
                       "ready as soon as it is running",
                       "The check runs inside the container; without a host it connects to any local address that listens on the port.",
@@ -92,6 +114,35 @@ final class ContainerGrammar {
         privileged ? Privilege.PRIVILEGED : Privilege.UNPRIVILEGED,
         FieldValues.snapshots(layer),
         ReadyGrammar.read(layer),
-        FieldValues.layer(layer, LayerGrammar.YIELDS));
+        FieldValues.layer(layer, LayerGrammar.YIELDS),
+        contents(layer));
+  }
+
+  private static ContainerContents contents(Value.Fields layer) {
+    Set<String> packages = new LinkedHashSet<>(FieldValues.texts(layer, "packages"));
+    List<ServiceFile> files = new ArrayList<>(ServiceFileGrammar.read(layer));
+    List<String> keys = FieldValues.texts(layer, SSH_KEYS);
+    if (!keys.isEmpty()) {
+      packages.add("openssh-server");
+      files.add(authorizedKeys(keys));
+    }
+    return new ContainerContents(List.copyOf(packages), files);
+  }
+
+  private static ServiceFile authorizedKeys(List<String> keys) {
+    return new ServiceFile(
+        ContainerContents.AUTHORIZED_KEYS,
+        Optional.of(keys.stream().map(key -> key.strip() + "\n").collect(Collectors.joining())),
+        Optional.empty(),
+        new ServiceFile.Permissions("root", "root", "0600"),
+        Optional.empty(),
+        false,
+        false,
+        Optional.empty());
+  }
+
+  /** Whether the layer is a container. */
+  public static boolean isContainer(Value.Fields layer) {
+    return Draft.type(layer).equals(LXC);
   }
 }

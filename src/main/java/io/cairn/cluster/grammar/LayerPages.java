@@ -147,7 +147,8 @@ final class LayerPages {
               "Creates the container from its image, after verifying that the declared file system is mounted.",
               "Registers the container on every node that may run it.",
               "Writes a configuration for the installed LXC version, and validates it with LXC's own parser.",
-              "Starts the container where its file system is mounted, and stops it before the unmount."),
+              "Starts the container where its file system is mounted, and stops it before the unmount.",
+              "Installs its `packages` and writes its `files` and `ssh-keys` from inside the running container."),
           List.of(
               "A local file system that exists on several nodes: the container would run twice.",
               "An IP address outside its network, or one that another host uses.",

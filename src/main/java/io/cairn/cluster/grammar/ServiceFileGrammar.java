@@ -7,72 +7,94 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** The grammar of a service's {@code files}. */
+/** The grammar of the {@code files} of services and containers. */
 public final class ServiceFileGrammar {
   public static final String FILES = "files";
   public static final String CONTENT = "content";
   public static final String FROM = "from";
 
+  private static final String RESTART = "restart";
+  private static final String ON_CHANGE = "on-change";
+
   static final Key KEY =
-      Key.optional(
-          FILES,
-          new Shape.Named(
-              TextRule.NODE_FILE,
-              new Shape.Fields(
-                  Form.of(
-                          Key.required(
-                              CONTENT,
-                              new Shape.Text(TextRule.CONTENT),
-                              "The text of the file, unless `from` is given.",
-                              "\"port = 5432\""),
-                          Key.optional(
-                              FROM,
-                              new Shape.Text(TextRule.LOCAL_FILE),
-                              "the text is in `content`",
-                              "The text file to copy, relative to the cluster file.",
-                              "conf/pg_hba.conf"),
-                          Key.optional(
-                              "owner",
-                              new Shape.Text(TextRule.ACCOUNT),
-                              "root",
-                              "The user that owns the file.",
-                              "postgres"),
-                          Key.optional(
-                              "group",
-                              new Shape.Text(TextRule.ACCOUNT),
-                              "root",
-                              "The group of the file.",
-                              "postgres"),
-                          Key.optional(
-                              "mode",
-                              new Shape.Text(TextRule.MODE),
-                              "0644; 0600 for a secret",
-                              "The permissions of the file.",
-                              "\"0640\""),
-                          Key.optional(
-                              "validate",
-                              new Shape.Text(TextRule.COMMAND),
-                              "none",
-                              "A command that must succeed before the files are put in place. It sees the new files at their final paths.",
-                              "nginx -t"),
-                          Key.optional(
-                              "restart",
-                              new Shape.Flag(),
-                              "false",
-                              "Whether a change restarts the service instead of reloading it.",
-                              "true"),
-                          Key.optional(
-                              "secret",
-                              new Shape.Flag(),
-                              "false",
-                              "Whether the text is kept out of plans, runbooks and journals. It requires `from`.",
-                              "true"))
-                      .instead(CONTENT, FROM))),
-          "none",
+      key(
+          form(
+              Key.optional(
+                  RESTART,
+                  new Shape.Flag(),
+                  "false",
+                  "Whether a change restarts the service instead of reloading it.",
+                  "true")),
           "The [configuration files](../services.md#configuration-files) of the service, the same on all its nodes.",
           "{ /etc/redis/local.conf: { from: redis.conf } }");
 
+  static final Key IN_CONTAINER =
+      key(
+          form(Key.optional(
+                  ON_CHANGE,
+                  new Shape.Text(TextRule.COMMAND),
+                  "none",
+                  "A command that runs in the container after the file has changed.",
+                  "systemctl restart mariadb"))
+              .elsewhere(
+                  RESTART,
+                  "name the command for this container, as in 'on-change: systemctl restart mariadb'"),
+          "The [configuration files](../containers.md#files) inside the container.",
+          "{ /etc/motd: { content: Welcome } }");
+
   private ServiceFileGrammar() {}
+
+  private static Key key(Form form, String doc, String example) {
+    return Key.optional(
+        FILES, new Shape.Named(TextRule.NODE_FILE, new Shape.Fields(form)), "none", doc, example);
+  }
+
+  private static Form form(Key afterChange) {
+    return Form.of(
+            Key.required(
+                CONTENT,
+                new Shape.Text(TextRule.CONTENT),
+                "The text of the file, unless `from` is given.",
+                "\"port = 5432\""),
+            Key.optional(
+                FROM,
+                new Shape.Text(TextRule.LOCAL_FILE),
+                "the text is in `content`",
+                "The text file to copy, relative to the cluster file.",
+                "conf/pg_hba.conf"),
+            Key.optional(
+                "owner",
+                new Shape.Text(TextRule.ACCOUNT),
+                "root",
+                "The user that owns the file.",
+                "postgres"),
+            Key.optional(
+                "group",
+                new Shape.Text(TextRule.ACCOUNT),
+                "root",
+                "The group of the file.",
+                "postgres"),
+            Key.optional(
+                "mode",
+                new Shape.Text(TextRule.MODE),
+                "0644; 0600 for a secret",
+                "The permissions of the file.",
+                "\"0640\""),
+            Key.optional(
+                "validate",
+                new Shape.Text(TextRule.COMMAND),
+                "none",
+                "A command that must succeed before the files are put in place. It sees the new files at their final paths.",
+                "nginx -t"),
+            afterChange,
+            Key.optional(
+                "secret",
+                new Shape.Flag(),
+                "false",
+                "Whether the text is kept out of plans, runbooks and journals. It requires `from`.",
+                "true"))
+        .instead(CONTENT, FROM);
+  }
 
   /** The valid entries of the layer's {@code files}, by path. */
   public static SequencedMap<String, Value.Fields> entries(Value.Fields layer) {
@@ -110,7 +132,8 @@ public final class ServiceFileGrammar {
             text(file, "mode").orElse(isSecret ? "0600" : "0644")),
         text(file, "validate"),
         isSecret,
-        isSet(file, "restart"));
+        isSet(file, RESTART),
+        text(file, ON_CHANGE).map(String::strip));
   }
 
   private static String withFinalNewline(String text) {

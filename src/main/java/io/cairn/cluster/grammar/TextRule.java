@@ -63,6 +63,12 @@ public enum TextRule {
       "the key type and the key, as in /etc/ssh/ssh_host_ed25519_key.pub",
       HostKey.REGEX,
       text -> HostKey.parse(text).isPresent()),
+  USER_KEY(
+      "a public SSH key",
+      "the line of a .pub file, as in ~/.ssh/id_ed25519.pub",
+      "(?:ssh|ecdsa|sk)-[a-z0-9@.-]+ [A-Za-z0-9+/]+={0,2}(?: [^\\u0000-\\u001f\\u007f-\\u009f]*)?\\n?",
+      // HostKey does not know the keys of FIDO tokens
+      text -> text.startsWith("sk-") || HostKey.parse(text).isPresent()),
   CA(
       "a CA",
       "the absolute path of a PEM file on the nodes, or system for the CAs that they trust",
@@ -417,7 +423,9 @@ public enum TextRule {
     if (this == CONTENT) {
       return ServiceFile.LARGEST;
     }
-    return this == COMMAND || this == READY || this == HOST_KEY ? LONGEST_COMMAND : LONGEST;
+    return this == COMMAND || this == READY || this == HOST_KEY || this == USER_KEY
+        ? LONGEST_COMMAND
+        : LONGEST;
   }
 
   /** An example name that follows the rule. */

@@ -64,6 +64,7 @@ final class TypoSuggestions {
           IPMI,
           SCHEDULE,
           HOST_KEY,
+          USER_KEY,
           CA,
           FINGERPRINT,
           PORT,

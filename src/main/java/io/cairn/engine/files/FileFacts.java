@@ -84,10 +84,19 @@ public record FileFacts(
         Optional.of(words[6])
             .filter(word -> word.startsWith(TEXT))
             .map(word -> word.substring(TEXT.length()))
-            .map(
-                encoded ->
-                    new String(Base64.getMimeDecoder().decode(encoded), StandardCharsets.UTF_8)),
+            .flatMap(FileFacts::decoded),
         words[6].equals("withheld:"));
+  }
+
+  /** Empty for a malformed or oversized text: a container controls its own reply. */
+  private static Optional<String> decoded(String encoded) {
+    try {
+      return Optional.of(Base64.getMimeDecoder().decode(encoded))
+          .filter(bytes -> bytes.length <= ServiceFile.LARGEST)
+          .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    } catch (IllegalArgumentException _) {
+      return Optional.empty();
+    }
   }
 
   public Optional<Found> found(ServiceFile file) {

@@ -1,5 +1,6 @@
 package io.cairn.engine.lxc;
 
+import io.cairn.graph.ContainerContents;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.net.Subnet;
@@ -25,7 +26,8 @@ public record ContainerClone(Layer.Lxc origin, Layer.Lxc copy) {
                     origin.privilege(),
                     List.of(),
                     origin.ready(),
-                    origin.yields())))
+                    origin.yields(),
+                    ContainerContents.NONE)))
         : Optional.empty();
   }
 

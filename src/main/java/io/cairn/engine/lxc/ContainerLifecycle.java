@@ -15,8 +15,23 @@ import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The steps that start, stop and change an existing container on one node. */
-record ContainerLifecycle(Layer.Lxc layer, NodeName node, Context context) {
+/**
+ * The steps that start, stop and change an existing container on one node.
+ *
+ * @param contentsFollow whether the steps of {@link ContentPlanner} follow a start; the {@code
+ *     ready} check may pass only after them
+ */
+record ContainerLifecycle(Layer.Lxc layer, NodeName node, Context context, boolean contentsFollow) {
+  ContainerLifecycle(Layer.Lxc layer, NodeName node, Context context) {
+    this(layer, node, context, false);
+  }
+
+  private Condition started() {
+    return contentsFollow
+        ? ContentPlanner.booted(layer, node)
+        : Condition.active(layer.name(), node);
+  }
+
   private ContainerPaths place() {
     return ContainerPaths.of(layer, context.cluster());
   }
@@ -47,7 +62,7 @@ record ContainerLifecycle(Layer.Lxc layer, NodeName node, Context context) {
                     "[ -f " + Shell.quote(place().config()) + " ]"))
             .guard(LxcGuards.isStopped(layer))
             .runs(Command.exec("systemctl", "start", "--", ContainerUnit.name(layer)), untilUp());
-    return proved(step).provides(Condition.active(layer.name(), node));
+    return proved(step).provides(started());
   }
 
   Step restart() {
@@ -57,6 +72,9 @@ record ContainerLifecycle(Layer.Lxc layer, NodeName node, Context context) {
             .mark(PlanSymbol.CHANGE)
             .effect(Effect.DISRUPTIVE)
             .runs(Command.exec("systemctl", "restart", "--", ContainerUnit.name(layer)), untilUp());
+    if (contentsFollow) {
+      step.provides(started());
+    }
     return proved(step).build();
   }
 
@@ -102,7 +120,7 @@ record ContainerLifecycle(Layer.Lxc layer, NodeName node, Context context) {
                 "lxc-unfreeze", "--lxcpath=" + ContainerPaths.REGISTRY, "--name=" + layer.name()))
         .check(LxcGuards.isRunning(layer))
         .needs(LxcEngine.basis(layer, node, context))
-        .provides(Condition.active(layer.name(), node))
+        .provides(started())
         .build();
   }
 
@@ -172,7 +190,10 @@ record ContainerLifecycle(Layer.Lxc layer, NodeName node, Context context) {
   }
 
   private String waitForAnswer() {
-    return LxcShell.ready(layer).map(test -> "\n" + ReadinessProbe.await(layer, test)).orElse("");
+    return LxcShell.ready(layer)
+        .filter(_ -> !contentsFollow)
+        .map(test -> "\n" + ReadinessProbe.await(layer, test))
+        .orElse("");
   }
 
   private String waitForInit() {

@@ -2,6 +2,7 @@ package io.cairn.engine.lxc;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.readiness.ReadyState;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
@@ -46,7 +47,9 @@ final class ContainerPlanner {
       root().ifPresent(steps::add);
       restrict().ifPresent(steps::add);
       configure().ifPresent(steps::add);
-      steps.addAll(run());
+      List<Step> contents = contents();
+      steps.addAll(run(new ContainerLifecycle(layer, node, context, !contents.isEmpty())));
+      steps.addAll(contents);
     } else if (facts.isUp() && context.yieldsTo(layer, node).isPresent()) {
       steps.add(new ContainerLifecycle(layer, node, context).stop());
     }
@@ -209,8 +212,19 @@ final class ContainerPlanner {
             .build());
   }
 
-  private List<Step> run() {
-    ContainerLifecycle run = new ContainerLifecycle(layer, node, context);
+  private List<Step> contents() {
+    if (layer.contents().isEmpty()) {
+      return List.of();
+    }
+    // the check is not run in a container that was started without its unit
+    boolean answers =
+        facts.isRunning()
+            && facts.unitState().equals("active")
+            && facts.ready().kind() == ReadyState.Kind.ANSWERS;
+    return new ContentPlanner(layer, node, ContentFacts.of(layer, survey), answers).steps();
+  }
+
+  private List<Step> run(ContainerLifecycle run) {
     if (!facts.isUp()) {
       return List.of(run.start());
     }

@@ -173,6 +173,8 @@ public final class LxcEngine implements Activatable, Workload, Monitored {
               facts -> {
                 SubvolumeSchedule.on(node, context.cluster())
                     .forEach(schedule -> findings.addAll(schedule.findings(node, context, facts)));
+                LxcProbes.on(context.cluster(), node)
+                    .forEach(layer -> findings.addAll(ContentRules.of(layer, node, facts)));
                 findings.addAll(new UndeclaredContainers(node, context, facts).findings());
               });
     }

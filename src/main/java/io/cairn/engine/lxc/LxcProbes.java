@@ -31,6 +31,9 @@ final class LxcProbes {
       probes.add(
           new Probe(
               container(layer.name()), script(layer, place), List.of(ContainerUnit.name(layer))));
+      if (!layer.contents().isEmpty()) {
+        probes.add(ContentFacts.probe(layer));
+      }
       if (layer.image().startsWith("/")) {
         probes.add(new Probe(image(layer.image()), "[ -r " + Shell.quote(layer.image()) + " ]"));
       }

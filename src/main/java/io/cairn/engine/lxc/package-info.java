@@ -23,6 +23,9 @@
  * <p>Configuration: lxc.container.conf(5). An unknown key makes LXC reject the whole file, so each
  * candidate is read by the node's own LXC before it is moved into place.
  *
+ * <p>Packages and files are read and written only from inside the running container: see {@code
+ * ContainerShell}.
+ *
  * <p>Refused: a container over anything but a file system, a change of the UID range of an existing
  * container, snapshots where the file system has none (ext4, XFS), snapshots that would leave out a
  * nested subvolume.
