@@ -1,5 +1,6 @@
 # Two servers, each active for one container and the standby for the other: an ERP's database and
 # its web front end. Replication is synchronous: a write completes only when both nodes have it.
+# Both containers are plain Debian systems; container.yaml shows one with MariaDB installed.
 cluster: erp
 
 nodes:

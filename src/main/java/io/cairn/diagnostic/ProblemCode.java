@@ -118,6 +118,7 @@ public enum ProblemCode implements MessageCode {
   FILE_PLACE("FILE-144", MEANING, "Path cannot hold a service's file"),
   SERVICE_PLACEMENT("FILE-145", MEANING, "Service cannot be placed like that"),
   CONTAINER_FILE_PLACE("FILE-160", MEANING, "Path cannot hold a container's file"),
+  CONTAINER_FILE_SYSTEM("FILE-161", MEANING, "Container needs a declared file system"),
 
   STORAGE_NETWORK("FILE-154", MEANING, "GlusterFS servers do not share the storage network"),
   BRICK_COUNT("FILE-98", MEANING, "Node count does not match the replica count"),

@@ -112,6 +112,15 @@ class ServiceFileTextTest {
   }
 
   @Test
+  void copyHasEachLayersOwnTextForTheSamePath() {
+    String text =
+        file("/etc/a: { from: one }")
+            + "  box: { type: lxc, over: data, image: debian/13, files: { /etc/a: { from: two } } }\n";
+    assertThat(FromEdit.inlined(text, parse(text, name -> all(name.getBytes(UTF_8)).read(name))))
+        .isEqualTo(text.replaceAll("from: (\\w+)", "content: \"$1\\\\n\""));
+  }
+
+  @Test
   void copyIsUnchangedWhereAnAliasPreventsTheEdit() {
     String text = file("/etc/a: { from: &same a }\n/etc/b: { from: *same }");
     assertThat(FromEdit.inlined(text, parse(text, all("a".getBytes(UTF_8))))).isEqualTo(text);

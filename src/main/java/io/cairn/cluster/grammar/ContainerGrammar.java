@@ -32,11 +32,17 @@ public final class ContainerGrammar {
       new LayerType(
           "lxc",
           ProvidedKind.NOTHING,
-          List.of(ProvidedKind.FILE_SYSTEM),
+          List.of(
+              ProvidedKind.FILE_SYSTEM,
+              ProvidedKind.VOLUME,
+              ProvidedKind.THIN,
+              ProvidedKind.REPLICA),
           "A container's root directory is stored in a file system.",
           Form.of(
                   typeKey("lxc"),
-                  over("The file system that holds the container's root directory.", "store1"),
+                  over(
+                      "The file system that holds the container's root directory. Over a volume or a DRBD resource, Cairn [adds the ext4 layer](../containers.md#a-container-on-its-own-volume) `NAME-data`, mounted at `/srv/NAME`.",
+                      "store1"),
                   Key.required(
                       "image",
                       new Shape.Text(TextRule.IMAGE),

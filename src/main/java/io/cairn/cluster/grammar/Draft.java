@@ -33,7 +33,7 @@ public record Draft(
     Set<String> layerNames) {
 
   public static Draft of(Value.Fields read, Map<NodeName, ProvisionedNode> made) {
-    Draft draft = of(DefaultsResolver.in(read, made));
+    Draft draft = of(ImpliedFileSystem.in(of(DefaultsResolver.in(read, made))));
     return of(DefaultsResolver.onlyNetwork(draft));
   }
 

@@ -2,10 +2,12 @@ package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.DraftStack;
+import io.cairn.cluster.grammar.ImpliedFileSystem;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.diagnostic.ProblemCode;
+import io.cairn.graph.LayerName;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,6 +33,7 @@ final class ContainerChecks {
               switch (Draft.type(layer).offers()) {
                 case NOTHING, MACHINE, ADDRESS -> {
                   once(name, layer);
+                  fileSystem(name, layer);
                   Draft.withNics(layer).forEach(nic -> network(name, layer, nic));
                 }
                 case SERVICE -> once(name, layer);
@@ -48,7 +51,11 @@ final class ContainerChecks {
         && nodes.size() > 1
         && !isShared(name)
         && !stack.replicas().containsKey(name)) {
-      String below = Draft.over(layer).getFirst().text();
+      String named = Draft.over(layer).getFirst().text();
+      String below =
+          Optional.ofNullable(draft.layers().get(named))
+              .flatMap(ImpliedFileSystem::deviceBelow)
+              .orElse(named);
       problems.add(
           problems
               .at(ProblemCode.RUNS_TWICE, layer.at())
@@ -58,6 +65,27 @@ final class ContainerChecks {
                       ? "a DRBD resource, or a volume on one node"
                       : "a file system over DRBD, or on one node")
               .correct("nodes: [" + nodes.getFirst() + "] for '" + below + "'"));
+    }
+  }
+
+  /** A container that is still over a block device did not get its implied file system. */
+  private void fileSystem(String name, Value.Fields layer) {
+    String implied = ImpliedFileSystem.name(name);
+    String why = "its 'over' is not a single name";
+    if (draft.layerNames().contains(implied)) {
+      why = "another layer has the name '" + implied + "'";
+    } else if (!LayerName.isValid(implied)) {
+      why = "the name '" + implied + "' is too long";
+    }
+    for (Value.Word over : ImpliedFileSystem.devices(draft, layer).stream().limit(1).toList()) {
+      problems.add(
+          problems
+              .at(ProblemCode.CONTAINER_FILE_SYSTEM, over.at())
+              .saw("'" + name + "' over '" + over.text() + "', and " + why, "a file system")
+              .because("Cairn cannot add the file system between them.")
+              .correct(
+                  "declare one, and name it in 'over':\n{ type: ext4, over: %s, mount: %s }"
+                      .formatted(over.text(), ImpliedFileSystem.mount(name))));
     }
   }
 

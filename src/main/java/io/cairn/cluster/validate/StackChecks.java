@@ -135,7 +135,9 @@ final class StackChecks {
               SERVICE ->
               "";
         };
-    if (volume.isEmpty() || !type.allowedBelow().equals(List.of(ProvidedKind.FILE_SYSTEM))) {
+    if (volume.isEmpty()
+        || !(type.word().equals("lxc")
+            || type.allowedBelow().equals(List.of(ProvidedKind.FILE_SYSTEM)))) {
       return "";
     }
     return """
