@@ -19,7 +19,7 @@ layers:
   r1:     { type: drbd, over: sdc1, protocol: C, rate: 200M, prefer: node2 }
   store1: { type: btrfs, over: r0, mount: /srv/store1 }
   store2: { type: btrfs, over: r1, mount: /srv/store2 }
-  mysql:  { type: lxc, over: store1, image: debian/13, network: internet, address: 10.1.0.20/24 }
+  mysql:  { type: lxc, over: store1, image: debian/13, network: internet, address: 10.1.0.20/24, packages: [mariadb-server], ready: 3306 }
 
 failover: manual
 

@@ -102,7 +102,9 @@ record ContainerFilePlanner(
             ? "Finish the change of the container's files"
             : "Write " + Plural.of(changed.size(), "file") + " in the container";
     boolean createsAll =
-        !changed.isEmpty() && changed.stream().allMatch(file -> found().found(file).isEmpty());
+        seen instanceof ContentFacts.Read
+            && !changed.isEmpty()
+            && changed.stream().allMatch(file -> found().found(file).isEmpty());
     return step(
             group.word(),
             intent + (commands.isEmpty() ? "" : ", and run: " + String.join("; ", commands)),

@@ -92,7 +92,10 @@ record ContentPlanner(Layer.Lxc layer, NodeName node, ContentFacts seen, boolean
         .withShell("explain", SecretRecord.explain("/run/cairn/apt.log", ContainerShell.WHERE))
         .withShell("packages", Shell.join(packages))
         .withShell(
-            "install", AptCommands.REPAIR + "\n" + AptCommands.installing("--no-upgrade", packages))
+            "install",
+            AptCommands.REPAIR
+                + "\n"
+                + AptCommands.installing(packages, "--no-upgrade", "--no-remove"))
         .with(
             "noApt",
             layer.name()

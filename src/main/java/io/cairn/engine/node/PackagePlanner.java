@@ -89,12 +89,12 @@ final class PackagePlanner {
     List<String> first = new ArrayList<>(missing);
     first.remove(NodeNeeds.CHRONY);
     if (!first.isEmpty()) {
-      commands.add(Command.script(AptCommands.installing("--no-remove", first)));
+      commands.add(Command.script(AptCommands.installing(first, "--no-remove")));
     }
     if (missing.contains(NodeNeeds.CHRONY)) {
       // separately, because chrony may replace systemd-timesyncd, and no other package may remove
       // anything
-      commands.add(Command.script(AptCommands.installing("", List.of(NodeNeeds.CHRONY))));
+      commands.add(Command.script(AptCommands.installing(List.of(NodeNeeds.CHRONY))));
     }
     return commands;
   }

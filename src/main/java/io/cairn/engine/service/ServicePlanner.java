@@ -79,7 +79,7 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
         before
             + String.join("\n", PROGRESS, AptCommands.PATIENTLY, NOT_STARTED, AptCommands.REPAIR)
             + "\n"
-            + AptCommands.installing("--no-remove", packages);
+            + AptCommands.installing(packages, "--no-remove");
     List<Layer.FileSystem> mounts = ServiceUnit.mounts(layer, cluster());
     StringBuilder script = new StringBuilder();
     if (isWanted() || mounts.isEmpty()) {

@@ -38,14 +38,12 @@ public final class AptCommands {
   /**
    * Installs using the existing package lists, and updates them if they are too old for the mirror.
    *
-   * @param option an additional option for apt-get, or none
+   * @param options additional options for apt-get
    */
-  public static String installing(String option, List<String> packages) {
+  public static String installing(List<String> packages, String... options) {
     List<String> argv = new ArrayList<>(List.of(apt("install")));
     argv.addAll(List.of("--yes", "--no-install-recommends"));
-    if (!option.isEmpty()) {
-      argv.add(option);
-    }
+    argv.addAll(List.of(options));
     argv.add("--option=Dpkg::Options::=--force-confdef");
     argv.add("--option=Dpkg::Options::=--force-confold");
     argv.add("--");
