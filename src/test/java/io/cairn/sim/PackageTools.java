@@ -11,6 +11,7 @@ final class PackageTools {
   static void add(Map<String, Tool> tools) {
     tools.put("apt-get", PackageTools::aptGet);
     tools.put("apt-cache", PackageTools::aptCache);
+    tools.put("apt-config", _ -> Answer.ok());
     tools.put("dpkg", _ -> Answer.ok());
     tools.put("dpkg-query", PackageTools::dpkgQuery);
     tools.put("chronyd", _ -> Answer.ok());

@@ -158,6 +158,11 @@ final class ServiceTools {
           systemd.unit(unit).map(file -> String.join(" ", file.units("Unit.PartOf"))).orElse("");
       // a start is over before the next command
       case "Job" -> "";
+      // socket, timer and path units are not modelled
+      case "TriggeredBy" -> "";
+      case "Wants" ->
+          systemd.unit(unit).map(file -> String.join(" ", file.units("Unit.Wants"))).orElse("");
+      case "ConsistsOf" -> systemd.thatName(unit, "Unit.PartOf");
       case "RequiredBy" -> systemd.thatName(unit, "Unit.Requires");
       case "WantedBy" -> systemd.thatName(unit, "Unit.Wants");
       case "FragmentPath" -> systemd.unit(unit).isPresent() ? Systemd.DIRECTORY + unit : "";

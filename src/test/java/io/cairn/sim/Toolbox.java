@@ -40,6 +40,7 @@ final class Toolbox {
           "ping",
           "apt-get",
           "apt-cache",
+          "apt-config",
           "dpkg",
           "dpkg-query",
           "fuser",
