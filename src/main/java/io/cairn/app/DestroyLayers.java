@@ -6,6 +6,7 @@ import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.cluster.ParseResult;
+import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.operate.Destroy;
@@ -44,8 +45,26 @@ public record DestroyLayers(Invocation invocation, boolean isDryRun) {
                 "these layers contain objects that the cluster file does not declare: "
                     + String.join(", ", undeclared)
                     + ". Check their content, and declare or remove them first. Nothing was changed.");
-        case Destroy.Prospect.Possible(var going, var plan) -> destroy(session, going, plan);
+        case Destroy.Prospect.Possible(var going, var plan) -> {
+          requireWholeGroups(going, session.cluster());
+          yield destroy(session, going, plan);
+        }
       };
+    }
+  }
+
+  /**
+   * The units and Pacemaker's constraints of the remaining members would wait for a missing one.
+   */
+  private static void requireWholeGroups(List<Layer> going, Cluster cluster) {
+    for (Layer layer : going) {
+      if (layer instanceof Layer.Drbd resource
+          && !going.containsAll(cluster.groupOf(resource).members())) {
+        throw UserException.refused(
+            "%s move together, so %s cannot be destroyed alone."
+                .formatted(cluster.groupOf(resource).names(), resource.name()),
+            "First remove its layers from the 'over' of the services, and run 'cairn apply'.");
+      }
     }
   }
 

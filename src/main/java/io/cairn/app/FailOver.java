@@ -5,6 +5,7 @@ import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.operate.ManualFailover;
@@ -103,14 +104,24 @@ public record FailOver(
     takeover.grounds().forEach(ground -> session.say("  - " + ground));
     session.say(recoveryPoint(takeover));
     protocolLoss(takeover).ifPresent(session::say);
+    DrbdGroup group = session.cluster().groupOf(takeover.base());
+    if (group.hasSeveral()) {
+      session.say(
+          group.names()
+              + " are taken over together. If one was disconnected while another still replicated, their data is from different points in time.");
+    }
     session.show(takeover.plan());
     invocation.requireAgreement("Take over? Only 'yes' is accepted:", "yes");
     if (!session.run(takeover.plan())) {
       return Result.FAILED;
     }
     session.say(
-        "%s and everything over it runs on %s, %.1f s after the command was given."
-            .formatted(takeover.base().name(), takeover.to(), (System.nanoTime() - begun) / 1e9));
+        "%s and everything over %s on %s, %.1f s after the command was given."
+            .formatted(
+                group.names(),
+                group.hasSeveral() ? "them run" : "it runs",
+                takeover.to(),
+                (System.nanoTime() - begun) / 1e9));
     takeover
         .dead()
         .forEach(other -> session.say("When %1$s is repaired: cairn rejoin %1$s".formatted(other)));

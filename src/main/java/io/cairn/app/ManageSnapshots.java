@@ -26,7 +26,9 @@ public record ManageSnapshots(Invocation invocation, boolean isDryRun) {
             .<SnapshotCowSize>map(text -> new SnapshotCowSize.Growing(ResizeLayer.parse(text, "")))
             .orElseGet(SnapshotCowSize.Whole::new);
     return change(
-        layer, new Approval.NotNeeded(), (all, of) -> all.create(of, snapshotName(name), size));
+        layer,
+        new Approval.NotNeeded(),
+        (all, of) -> warned(all, of, all.create(of, snapshotName(name), size)));
   }
 
   /** The snapshots of that layer, or of all layers. */
@@ -42,7 +44,7 @@ public record ManageSnapshots(Invocation invocation, boolean isDryRun) {
     return change(
         layer,
         new Approval.Named(layer, invocation.yes(), destroy),
-        (all, of) -> all.restore(of, snapshotName(name)));
+        (all, of) -> warned(all, of, all.restore(of, snapshotName(name))));
   }
 
   public Result delete(String layer, String name) {
@@ -50,6 +52,19 @@ public record ManageSnapshots(Invocation invocation, boolean isDryRun) {
         layer,
         new Approval.Asked(invocation.yes()),
         (all, of) -> all.delete(of, snapshotName(name)));
+  }
+
+  private Snapshots.Answer warned(Snapshots snapshots, Layer layer, Snapshots.Answer answer) {
+    if (answer instanceof Snapshots.Answer.Possible) {
+      for (Layer service : snapshots.coveredInPart(layer)) {
+        invocation
+            .reporter()
+            .warn(
+                "%s has data on several DRBD resources, and this snapshot covers only %s. Its parts fit together only if they are snapshotted while %1$s is stopped, and restored together."
+                    .formatted(service.name(), layer.name()));
+      }
+    }
+    return answer;
   }
 
   static SnapshotName snapshotName(String text) {

@@ -7,6 +7,7 @@ import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.engine.Context;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.operate.Move;
@@ -108,6 +109,7 @@ public record MoveLayer(Invocation invocation, String layer, String node, boolea
             "%s moved from %s to %s; its layers were down for %.1f s."
                 .formatted(
                     move.base().name(), move.from(), move.to(), downtime.toMillis() / 1000.0));
+        groupNotice(session.cluster().groupOf(move.base()), move).ifPresent(session::say);
         return Result.DONE;
       }
       case Move.Outcome.WentBack(var failed, var downtime) -> {
@@ -128,6 +130,19 @@ public record MoveLayer(Invocation invocation, String layer, String node, boolea
       }
     }
     return Result.FAILED;
+  }
+
+  private static Optional<String> groupNotice(DrbdGroup group, Move.Prospect.Possible move) {
+    if (!group.hasSeveral()) {
+      return Optional.empty();
+    }
+    boolean wasSplit = move.shifts().size() < group.members().size();
+    return Optional.of(
+        "%s are primary on %s.%s"
+            .formatted(
+                group.names(),
+                move.to(),
+                wasSplit ? " To start the layers that were not running: cairn apply" : ""));
   }
 
   private static String afterMigration(Optional<NodeName> running, NodeName target) {

@@ -44,6 +44,7 @@ public enum Code implements MessageCode {
   BACKUP_LAST_WAS_LIVE("BACKUP-07", "Last backup made without a snapshot"),
   BACKUP_NOT_PRUNED("BACKUP-08", "Old backups not deleted"),
   BACKUP_NO_SNAPSHOT_SPACE("BACKUP-09", "No space for the snapshots of backups"),
+  BACKUP_SEVERAL_RESOURCES("BACKUP-10", "Backups of a service are from different points in time"),
 
   DISK_NOT_FOUND("DISK-01", "Disk not found"),
   DISK_NOT_BLANK("DISK-02", "Disk is not blank"),
@@ -109,6 +110,7 @@ public enum Code implements MessageCode {
   DRBD_RESYNC_PAUSED("DRBD-46", "Resync is paused"),
   DRBD_VERSION_9_METADATA("DRBD-47", "Disk belongs to a resource of DRBD 9"),
   DRBD_OTHER_VERSION_AT_BOOT("DRBD-48", "Another DRBD version would load after a reboot"),
+  DRBD_GROUP_SPLIT("DRBD-49", "A service's resources are primary on different nodes"),
 
   EXPORT_FOREIGN("EXPORT-01", "The node's server has exports of its own"),
   EXPORT_NO_SECRET("EXPORT-02", "Password is not set"),
@@ -308,7 +310,8 @@ public enum Code implements MessageCode {
   SERVICE_CONFIGURATION_DIFFERS("SERVICE-06", "A service's configuration differs between nodes"),
 
   SNAP_FAILED("SNAP-01", "Scheduled snapshot failed"),
-  SNAP_OVERDUE("SNAP-02", "No snapshot for three periods");
+  SNAP_OVERDUE("SNAP-02", "No snapshot for three periods"),
+  SNAP_SEVERAL_RESOURCES("SNAP-03", "Snapshots of a service are from different points in time");
 
   private final String id;
   private final String title;

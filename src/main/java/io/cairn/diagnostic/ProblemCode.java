@@ -78,6 +78,13 @@ public enum ProblemCode implements MessageCode {
   EXPORT_TWICE("FILE-152", MEANING, "Two exports with the same identity"),
   EXPORT_CLIENT("FILE-153", MEANING, "Client is neither a host nor a network"),
 
+  GROUP_NODES("FILE-170", MEANING, "A service's DRBD resources have different nodes"),
+  GROUP_PREFER("FILE-171", MEANING, "A service's DRBD resources prefer different nodes"),
+  GROUP_MEMBER_KIND("FILE-172", MEANING, "DRBD resource cannot move together with another"),
+  GROUP_ASYNCHRONOUS(
+      "FILE-173", MEANING, "A service's DRBD resources must replicate synchronously"),
+  GROUP_ADOPTED("FILE-174", MEANING, "A service over several DRBD resources cannot be adopted"),
+
   MOUNT_TWICE("FILE-50", MEANING, "Duplicate mount point"),
   MOUNT_NESTED("FILE-51", MEANING, "Nested mount points"),
   SYSTEM_PATH("FILE-52", MEANING, "Mount point is a system directory"),

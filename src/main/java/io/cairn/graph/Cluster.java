@@ -4,6 +4,7 @@ import io.cairn.graph.net.IpAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -38,6 +39,7 @@ public final class Cluster {
   private final Optional<Provider> provider;
   private final boolean adopts;
   private final Stacking stacking;
+  private final Map<LayerName, DrbdGroup> groups;
   private final Memoized derived = new Memoized();
 
   /**
@@ -95,6 +97,7 @@ public final class Cluster {
       requireResolved(layer, layers, nodes);
     }
     this.stacking = Stacking.of(this.nodes, this.layers);
+    this.groups = DrbdGroup.byMember(this.layers.values(), stacking);
   }
 
   /** A copy with each node transformed; the names must not change. */
@@ -357,10 +360,30 @@ public final class Cluster {
         .toList();
   }
 
-  /** The resource and all layers that fail over with it, bottom up. */
+  /** The resources that move together with that one, itself included. */
+  public DrbdGroup groupOf(Layer.Drbd resource) {
+    return groups.getOrDefault(resource.name(), new DrbdGroup(List.of(resource)));
+  }
+
+  /** The services that depend on more than one resource of a group. */
+  public List<Layer> servicesOverSeveralResources() {
+    return bottomUp().stream()
+        .filter(layer -> layer instanceof Layer.Service && !groups.isEmpty())
+        .filter(
+            service ->
+                downFrom(service).stream().filter(each -> groups.containsKey(each.name())).count()
+                    > 1)
+        .toList();
+  }
+
+  /** The resources of that resource's group, and all layers that fail over with them, bottom up. */
   public List<Layer> movingWith(Layer.Drbd resource) {
-    return upFrom(resource).stream()
-        .filter(layer -> mobility(layer).resource().filter(resource::equals).isPresent())
+    List<Layer.Drbd> members = groupOf(resource).members();
+    return members.stream()
+        .flatMap(member -> upFrom(member).stream())
+        .filter(layer -> mobility(layer).resource().filter(members::contains).isPresent())
+        .distinct()
+        .sorted(Comparator.comparing(Layer::name, stacking.order()))
         .toList();
   }
 

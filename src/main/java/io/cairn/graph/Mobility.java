@@ -9,7 +9,11 @@ public sealed interface Mobility {
   /** A local layer: active on each node, with separate data. */
   record Fixed() implements Mobility {}
 
-  /** A failover layer: active only on the node where the resource is primary. */
+  /**
+   * A failover layer: active only on the node where the resource is primary.
+   *
+   * @param base for a service over several resources, one member of their {@link DrbdGroup}
+   */
   record MovesWith(Layer.Drbd base) implements Mobility {}
 
   /**

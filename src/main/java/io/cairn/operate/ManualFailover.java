@@ -4,6 +4,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.drbd.state.LastContact;
 import io.cairn.engine.pacemaker.ManualTakeover;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.DrbdOptions;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Manual;
@@ -45,10 +46,16 @@ public final class ManualFailover {
       dataLoss = Set.copyOf(dataLoss);
     }
 
-    /** An implicit lower resource has no name of its own in the file. */
+    /**
+     * An implicit lower resource has no name of its own in the file, and a service's name stands
+     * for all its resources.
+     */
     boolean givesUp(Layer.Drbd resource, Cluster cluster) {
       return dataLoss.stream()
-          .anyMatch(one -> one.equals(resource) || cluster.lowestOf(one).equals(resource));
+          .anyMatch(
+              one ->
+                  cluster.groupOf(one).members().contains(resource)
+                      || cluster.lowestOf(one).equals(resource));
     }
   }
 
@@ -131,7 +138,7 @@ public final class ManualFailover {
         return unfit(takeover, state.get());
       }
       if (takeover.isStale(context) && !word.givesUp(takeover.resource(), context.cluster())) {
-        return stale(takeover, layer);
+        return stale(takeover, layer, context.cluster().groupOf(base));
       }
     }
     List<NodeName> missing = new ManualTakeover(context, to).missingForQuorum();
@@ -148,15 +155,35 @@ public final class ManualFailover {
     return judged(site, context, takeovers, dead, word);
   }
 
-  private static Prospect stale(ResourceTakeover takeover, Layer layer) {
+  private static Prospect stale(ResourceTakeover takeover, Layer layer, DrbdGroup group) {
     String others = names(takeover.rivals());
     return new Prospect.Impossible(
-        "the replica of %s on %s is stale: %s continued without it."
-            .formatted(takeover.resource().name(), takeover.to(), others),
+        "the replica of %s on %s is stale: %s continued without it.%s"
+            .formatted(
+                takeover.resource().name(),
+                takeover.to(),
+                others,
+                group.hasSeveral() ? mixed(group) : ""),
         """
         Bring %s back: it has the latest writes. If it is lost for good, discard them:
           cairn failover %s %s --accept-data-loss %s"""
             .formatted(others, layer.name(), takeover.to(), layer.name()));
+  }
+
+  private static String mixed(DrbdGroup group) {
+    return " The replicas of %s may be from different points in time, which can corrupt a database."
+        .formatted(group.names());
+  }
+
+  private static Prospect lostAtDifferentTimes(
+      GroupContact contact, NodeName to, List<NodeName> dead) {
+    return new Prospect.Impossible(
+        "the resources on %s did not lose their peer at the same time (%s).%s"
+            .formatted(to, contact.text(), mixed(contact.group())),
+        """
+        Bring %s back: it has the latest writes. If it is lost for good, restore a backup, or check the data after:
+          cairn failover %2$s %3$s --accept-data-loss %2$s"""
+            .formatted(names(dead), contact.group().first().name(), to));
   }
 
   private static String names(List<NodeName> nodes) {
@@ -214,13 +241,28 @@ public final class ManualFailover {
         Plan.of(
             new ManualTakeover(context, to)
                 .steps(dead, resources, each -> word.givesUp(each, context.cluster())));
-    for (ResourceTakeover takeover : takeovers) {
-      plan = plan.then(takeover.plan(context));
+    GroupContact contact =
+        GroupContact.ask(site, context.cluster().groupOf(resources.getFirst()), to);
+    if (needsSameContact(resources.getFirst(), context, word) && contact.differs()) {
+      return lostAtDifferentTimes(contact, to, dead);
     }
-    Optional<LastContact> reach =
-        site.ask(to, LastContact.question(takeovers.getFirst().resource().name()))
-            .flatMap(LastContact::parse);
-    return new Prospect.Possible(takeovers.getLast().resource(), dead, to, grounds, reach, plan);
+    return new Prospect.Possible(
+        resources.getLast(),
+        dead,
+        to,
+        grounds,
+        contact.earliest(),
+        plan.then(ResourceTakeover.plan(takeovers, context)));
+  }
+
+  /**
+   * With automatic failover a primary bans its peer before it writes alone, and the ban decides.
+   */
+  private static boolean needsSameContact(Layer.Drbd resource, Context context, Word word) {
+    Cluster cluster = context.cluster();
+    return cluster.groupOf(resource).hasSeveral()
+        && cluster.failover(resource) == io.cairn.graph.Failover.MANUAL
+        && !word.givesUp(resource, cluster);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.plan.Plan;
@@ -100,18 +101,24 @@ public final class Move {
           base.name() + " is active on both of its nodes: there is nothing to move.",
           "To take a node out of service temporarily: cairn maintain NODE");
     }
-    List<NodeName> active = ResourceRelocation.primaries(context, base);
-    if (active.size() != 1) {
-      return new Prospect.Impossible(
-          base.name()
-              + (active.isEmpty() ? " is not primary on any node." : " is primary on " + active),
-          "See 'cairn status'; 'cairn apply' starts stopped layers.");
+    DrbdGroup group = cluster.groupOf(base);
+    for (Layer.Drbd member : group.members()) {
+      List<NodeName> active = ResourceRelocation.primaries(context, member);
+      if (active.size() != 1) {
+        return new Prospect.Impossible(
+            member.name()
+                + (active.isEmpty() ? " is not primary on any node." : " is primary on " + active),
+            "See 'cairn status'; 'cairn apply' starts stopped layers.");
+      }
     }
-    NodeName from = active.getFirst();
     List<ResourceRelocation> shifts = ResourceRelocation.to(context, base, to);
-    return shifts.isEmpty()
-        ? new Prospect.AlreadyThere(base, to)
-        : checked(context, base, from, shifts, mode);
+    if (shifts.isEmpty()) {
+      return new Prospect.AlreadyThere(base, to);
+    }
+    // in a split group, the named resource may be on the target already
+    Layer.Drbd moving = group.hasSeveral() ? shifts.getFirst().resource() : base;
+    return checked(
+        context, moving, ResourceRelocation.primaries(context, moving).getFirst(), shifts, mode);
   }
 
   /** The node to which Pacemaker returns the layer when it is moved away from there. */

@@ -4,12 +4,17 @@ import io.cairn.engine.Context;
 import io.cairn.engine.drbd.DrbdEngine;
 import io.cairn.engine.drbd.plan.SplitBrain;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.plan.Plan;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
 
 /**
  * The recovery operations: rejoining a repaired node, resolving a split brain, and verifying
@@ -32,11 +37,17 @@ public final class Recovery {
     return plan;
   }
 
-  /** The resources that prefer that node, but are active elsewhere. */
+  /** The resources that prefer that node, but are active elsewhere; one for each group. */
   public static List<Layer.Drbd> awayFromHome(Context context, NodeName node) {
     return resources(context, node).stream()
         .filter(resource -> resource.prefer().equals(Optional.of(node)))
-        .filter(resource -> !context.activeOn(resource).contains(node))
+        .map(context.cluster()::groupOf)
+        .distinct()
+        .flatMap(
+            group ->
+                group.members().stream()
+                    .filter(member -> !context.activeOn(member).contains(node))
+                    .limit(1))
         .toList();
   }
 
@@ -68,21 +79,43 @@ public final class Recovery {
     return DRBD.splitBrain(resource, context);
   }
 
-  /** Discards the other side's changes since the split, after stopping everything there. */
-  public static Plan resolve(
-      Context context, SplitBrain split, Layer.Drbd resource, NodeName keep) {
-    List<Step> stops = new ArrayList<>();
-    for (NodeName node : context.cluster().nodesOf(resource)) {
-      boolean isPrimary = split.on(node).filter(side -> side.role().equals("Primary")).isPresent();
-      if (!node.equals(keep) && isPrimary) {
-        for (Layer layer : context.cluster().upFrom(resource).reversed()) {
-          if (!layer.equals(resource)) {
-            stops.addAll(context.stop(layer, node));
-          }
-        }
-      }
+  /** The split brains of the resources that move together with that one, itself included. */
+  public static SequencedMap<Layer.Drbd, SplitBrain> splitBrains(
+      Context context, Layer.Drbd resource) {
+    SequencedMap<Layer.Drbd, SplitBrain> splits = new LinkedHashMap<>();
+    for (Layer.Drbd member : context.cluster().groupOf(resource).members()) {
+      splitBrain(context, member).ifPresent(split -> splits.put(member, split));
     }
-    return Plan.of(stops).then(Plan.of(DRBD.resolve(resource, split, keep, context)));
+    return splits;
+  }
+
+  /**
+   * Discards the other side's changes since the split, after stopping everything there.
+   *
+   * @param splits of the resources of one group
+   */
+  public static Plan resolve(
+      Context context, SequencedMap<Layer.Drbd, SplitBrain> splits, NodeName keep) {
+    Cluster cluster = context.cluster();
+    Plan plan = Plan.EMPTY;
+    for (NodeName node : cluster.nodesOf(splits.firstEntry().getKey())) {
+      Set<Layer> upper = new HashSet<>();
+      splits.forEach(
+          (resource, split) -> {
+            if (!node.equals(keep)
+                && split.on(node).filter(side -> side.role().equals("Primary")).isPresent()) {
+              upper.addAll(cluster.upFrom(resource));
+            }
+          });
+      upper.removeAll(splits.keySet());
+      plan =
+          plan.then(
+              ResourceRelocation.stops(
+                  context, cluster.bottomUp().stream().filter(upper::contains).toList(), node));
+    }
+    List<Step> steps = new ArrayList<>();
+    splits.forEach((resource, split) -> steps.addAll(DRBD.resolve(resource, split, keep, context)));
+    return plan.then(Plan.of(steps));
   }
 
   /** Compares both replicas block by block. */

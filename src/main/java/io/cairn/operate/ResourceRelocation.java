@@ -15,11 +15,17 @@ import java.util.Set;
 
 /**
  * The relocation of one resource to another node, with the layers over it up to the next resource.
+ *
+ * @param layers the layers that move with the resource, bottom up
  */
-public record ResourceRelocation(Layer.Drbd resource, NodeName from, NodeName to) {
+public record ResourceRelocation(
+    Layer.Drbd resource, NodeName from, NodeName to, List<Layer> layers) {
+  public ResourceRelocation {
+    layers = List.copyOf(layers);
+  }
 
   ResourceRelocation back() {
-    return new ResourceRelocation(resource, to, from);
+    return new ResourceRelocation(resource, to, from, layers);
   }
 
   /**
@@ -29,19 +35,24 @@ public record ResourceRelocation(Layer.Drbd resource, NodeName from, NodeName to
    */
   static List<ResourceRelocation> to(Context context, Layer.Drbd base, NodeName to) {
     Cluster cluster = context.cluster();
+    if (cluster.groupOf(base).hasSeveral()) {
+      return GroupRelocation.to(context, cluster.groupOf(base), to);
+    }
     Set<ResourceRelocation> shifts = new LinkedHashSet<>();
     for (Layer layer : cluster.downFrom(base)) {
       if (layer instanceof Layer.Drbd drbd && cluster.nodesOf(drbd).contains(to)) {
         from(context, drbd)
             .filter(from -> !from.equals(to))
-            .ifPresent(from -> shifts.add(new ResourceRelocation(drbd, from, to)));
+            .ifPresent(
+                from ->
+                    shifts.add(new ResourceRelocation(drbd, from, to, cluster.movingWith(drbd))));
       }
     }
     for (ResourceRelocation lower : List.copyOf(shifts)) {
       for (Layer layer : cluster.upFrom(lower.resource())) {
         if (layer instanceof Layer.Drbd drbd
             && from(context, drbd).equals(Optional.of(lower.from()))) {
-          shifts.add(new ResourceRelocation(drbd, lower.from(), to));
+          shifts.add(new ResourceRelocation(drbd, lower.from(), to, cluster.movingWith(drbd)));
         }
       }
     }
@@ -68,25 +79,25 @@ public record ResourceRelocation(Layer.Drbd resource, NodeName from, NodeName to
     for (ResourceRelocation shift : shifts) {
       plan = plan.then(yielding(context, shift.resource(), shift.to()));
     }
+    if (context.cluster().groupOf(shifts.getFirst().resource()).hasSeveral()) {
+      return plan.then(GroupRelocation.walk(context, shifts));
+    }
     for (ResourceRelocation shift : shifts.reversed()) {
-      plan = plan.then(stops(context, shift.resource(), shift.from()));
+      plan = plan.then(stops(context, shift.layers(), shift.from()));
     }
     for (ResourceRelocation shift : shifts) {
-      plan = plan.then(starts(context, shift.resource(), shift.to()));
+      plan = plan.then(Plan.of(starts(context, shift.layers(), shift.to())));
     }
     return plan;
   }
 
-  private static Plan stops(Context context, Layer.Drbd resource, NodeName node) {
+  /** Stops the layers, which are given bottom up. */
+  static Plan stops(Context context, List<Layer> layers, NodeName node) {
     List<Step> steps = new ArrayList<>();
-    for (Layer layer : context.cluster().movingWith(resource).reversed()) {
+    for (Layer layer : layers.reversed()) {
       steps.addAll(context.stop(layer, node));
     }
     return Plan.of(steps);
-  }
-
-  private static Plan starts(Context context, Layer.Drbd resource, NodeName node) {
-    return Plan.of(starts(context, context.cluster().movingWith(resource), node));
   }
 
   /** The layers to start: those that do not yield to something active there. */

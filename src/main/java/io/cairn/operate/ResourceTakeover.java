@@ -6,6 +6,7 @@ import io.cairn.engine.pacemaker.ManualTakeover;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.plan.Plan;
@@ -42,7 +43,8 @@ record ResourceTakeover(Layer.Drbd resource, NodeName to, List<NodeName> rivals,
   /** The takeovers that make the resource active on that node, lowest first. */
   static List<ResourceTakeover> all(Context context, Layer.Drbd base, NodeName to) {
     List<ResourceTakeover> all = new ArrayList<>();
-    for (Layer layer : context.cluster().downFrom(base)) {
+    DrbdGroup group = context.cluster().groupOf(base);
+    for (Layer layer : group.hasSeveral() ? group.members() : context.cluster().downFrom(base)) {
       if (layer instanceof Layer.Drbd drbd
           && context.cluster().nodesOf(drbd).contains(to)
           && (!ResourceRelocation.primaries(context, drbd).contains(to)
@@ -116,22 +118,45 @@ record ResourceTakeover(Layer.Drbd resource, NodeName to, List<NodeName> rivals,
         : "For a planned move: cairn move " + layer.name() + " " + to;
   }
 
-  Plan plan(Context context) {
-    if (DRBD.awaitsFencing(resource, to, context)) {
+  /** The plan of these takeovers. The layers of a group start after all its promotions. */
+  static Plan plan(List<ResourceTakeover> takeovers, Context context) {
+    ResourceTakeover first = takeovers.getFirst();
+    boolean isGroup = context.cluster().groupOf(first.resource).hasSeveral();
+    Plan plan = Plan.EMPTY;
+    for (List<ResourceTakeover> together :
+        isGroup ? List.of(takeovers) : takeovers.stream().map(List::of).toList()) {
+      for (ResourceTakeover takeover : together) {
+        plan = plan.then(takeover.promotion(context));
+      }
+      if (!together.stream().allMatch(takeover -> takeover.isSuspended(context))) {
+        plan = plan.then(together.getFirst().upperLayers(context));
+      }
+    }
+    return plan;
+  }
+
+  private boolean isSuspended(Context context) {
+    return DRBD.awaitsFencing(resource, to, context);
+  }
+
+  private Plan upperLayers(Context context) {
+    List<Layer> over =
+        context.cluster().movingWith(resource).stream()
+            .filter(layer -> !(layer instanceof Layer.Drbd))
+            .toList();
+    return Plan.of(ResourceRelocation.starts(context, over, to));
+  }
+
+  private Plan promotion(Context context) {
+    if (isSuspended(context)) {
       List<Command> ban = new ManualTakeover(context, to).banPeer(resource);
       return Plan.of(List.of(DRBD.resume(resource, to, ban, context)));
     }
-    List<Layer> over =
-        context.cluster().movingWith(resource).stream()
-            .filter(layer -> !layer.equals(resource))
-            .toList();
     List<Step> promotion =
         switch (peer) {
           case CONSENTS -> context.start(resource, to);
           case DEAD -> DRBD.failoverStart(resource, to, context);
         };
-    return ResourceRelocation.yielding(context, resource, to)
-        .then(Plan.of(promotion))
-        .then(Plan.of(ResourceRelocation.starts(context, over, to)));
+    return ResourceRelocation.yielding(context, resource, to).then(Plan.of(promotion));
   }
 }

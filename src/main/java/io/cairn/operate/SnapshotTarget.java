@@ -72,6 +72,11 @@ sealed interface SnapshotTarget {
       case Layer.Drbd resource -> replicas(resource, cluster);
       case Layer.Volume _ -> ofVolume(layer, context);
       case Layer.Machine vm when !VmDisks.further(vm, cluster).isEmpty() -> allDisks(vm, context);
+      case Layer.Service _ when cluster.servicesOverSeveralResources().contains(layer) ->
+          new Nothing(
+              layer.name()
+                  + " has data on several DRBD resources, and no snapshot covers them at one point in time.",
+              "Stop the service, and snapshot each of its file systems or resources. Restore them together.");
       case Layer.Top top ->
           context
               .engines()

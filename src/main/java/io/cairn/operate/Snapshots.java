@@ -66,6 +66,13 @@ public final class Snapshots {
     };
   }
 
+  /** The services over that layer that have further data on another DRBD resource. */
+  public List<Layer> coveredInPart(Layer layer) {
+    return context.cluster().servicesOverSeveralResources().stream()
+        .filter(context.cluster().upFrom(layer)::contains)
+        .toList();
+  }
+
   /** All snapshots in the cluster, each once. */
   public List<Snapshot> all() {
     return context.cluster().layers().values().stream()

@@ -287,7 +287,7 @@ record VolumeSet(SnapshotTarget.Volumes volumes, Context context) {
     List<Step> stops = new ArrayList<>();
     for (NodeName node : ResourceRelocation.primaries(context, resource)) {
       for (Layer layer : cluster().movingWith(resource).reversed()) {
-        if (!layer.equals(resource)) {
+        if (!layer.equals(resource) && cluster().downFrom(layer).contains(resource)) {
           stops.addAll(context.stop(layer, node));
         }
       }

@@ -91,6 +91,7 @@ public final class Session implements AutoCloseable {
     refuse(
         layers.stream()
             .flatMap(layer -> cluster().mobility(layer).resource().stream())
+            .flatMap(resource -> cluster().groupOf(resource).members().stream())
             .flatMap(resource -> new UnansweredProbes(context).findings(resource).stream())
             .distinct()
             .toList());

@@ -116,6 +116,7 @@ final class ArrayChecks {
                     "Layers over a DRBD resource fail over with it, but an array or another resource cannot move."));
       } else if (isOneOfSeveral(layer)
           && offer != ProvidedKind.MACHINE // VmDiskChecks
+          && !isServiceOverResources(name)
           && !(offer == ProvidedKind.SERVICE && areOver(replica, grounds))) {
         problems.add(
             problems
@@ -127,6 +128,13 @@ final class ArrayChecks {
                     "On failover the DRBD resource moves to another node, and the other devices stay behind."));
       }
     }
+  }
+
+  /** {@link ResourceGroupChecks} decides whether these resources can move together. */
+  private boolean isServiceOverResources(String name) {
+    return !ResourceGroupChecks.resourcesOf(name, draft, stack).isEmpty()
+        && Draft.over(draft.layer(name)).stream()
+            .allMatch(over -> stack.replicas().containsKey(over.text()));
   }
 
   private boolean areOver(String replica, List<Value.Word> grounds) {

@@ -200,7 +200,10 @@ final class StackChecks {
       nowhere(name, layer);
     }
     String replica = stack.replicas().get(name);
-    if (replica != null && !replica.equals(name)) {
+    // FILE-170 reports the resources of one service that have different nodes
+    if (replica != null
+        && !replica.equals(name)
+        && ResourceGroupChecks.resourcesOf(name, draft, stack).size() < 2) {
       whereTheReplicaIs(name, layer, replica);
     }
   }

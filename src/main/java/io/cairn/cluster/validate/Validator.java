@@ -34,6 +34,7 @@ public final class Validator {
     new MountChecks(draft, stack, problems).run();
     new ContainerChecks(draft, stack, problems).run();
     new ServiceChecks(draft, stack, problems).run();
+    new ResourceGroupChecks(draft, stack, problems).run();
     new ExportChecks(draft, stack, problems).run();
     new ServiceFileChecks(draft, problems).run();
     new ReadyChecks(draft, problems).run();

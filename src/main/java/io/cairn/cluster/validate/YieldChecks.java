@@ -55,6 +55,15 @@ final class YieldChecks {
                   "'%s' and '%s' both over '%s'".formatted(name, first.text(), replica.get()),
                   "a layer over another resource")
               .because("Both are always on the same node: '" + name + "' would never run."));
+    } else if (ResourceGroupChecks.moveTogether(
+        replica.get(), stack.replicas().getOrDefault(name, ""), draft, stack)) {
+      problems.add(
+          problems
+              .at(ProblemCode.YIELDS_TO_NOTHING, first.at())
+              .saw(
+                  "'%s' and '%s' over resources that move together".formatted(name, first.text()),
+                  "a layer over an independent resource")
+              .because("Both are always on the same node: '" + name + "' would never run."));
     } else if (!above.isEmpty()) {
       problems.add(
           problems

@@ -11,6 +11,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.NodeName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The engine for backups; it owns no layer. Findings: {@code BACKUP-xx}. */
 public final class BackupEngine implements Engine, Measured {
@@ -72,7 +73,13 @@ public final class BackupEngine implements Engine, Measured {
 
   @Override
   public List<Finding> check(Cluster cluster) {
-    return cluster.backup().map(backup -> BackupRules.declared(cluster, backup)).orElse(List.of());
+    return cluster.backup().stream()
+        .flatMap(
+            backup ->
+                Stream.concat(
+                    BackupRules.declared(cluster, backup).stream(),
+                    SeparateBackups.findings(cluster, backup)))
+        .toList();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import java.util.ArrayList;
@@ -149,8 +150,8 @@ record Cib(Members members, OperationTimeouts limits) {
           all.add(CibElement.location(id, "not-" + node, node, "-INFINITY"));
         }
       }
-      all.add(rule(id, "current", "-INFINITY", new Test(behind(resource), "eq", "yes")));
-      all.add(rule(id, "usable", "-INFINITY", new Test(replica(resource), "eq", "unusable")));
+      all.addAll(bans(resource));
+      group(resource).before(resource).ifPresent(first -> all.addAll(follows(resource, first)));
       // optional: a restart of the node agent must not restart the stack
       all.add(
           CibElement.of(
@@ -169,22 +170,71 @@ record Cib(Members members, OperationTimeouts limits) {
     return all;
   }
 
+  private DrbdGroup group(Layer.Drbd resource) {
+    return members.cluster().groupOf(resource);
+  }
+
+  /**
+   * Every member of a group has the bans of all. Colocation alone would promote the first member on
+   * a node where a later one must not run.
+   */
+  private List<CibElement> bans(Layer.Drbd resource) {
+    String id = placed(resource);
+    List<CibElement> all = new ArrayList<>();
+    for (Layer.Drbd member : group(resource).members()) {
+      String of = member.equals(resource) ? "" : "-" + member.name();
+      all.add(rule(id, "current" + of, "-INFINITY", new Test(behind(member), "eq", "yes")));
+      all.add(rule(id, "usable" + of, "-INFINITY", new Test(replica(member), "eq", "unusable")));
+    }
+    return all;
+  }
+
+  /** The resource runs only where the other one runs, starts after it, and stops before it. */
+  private static List<CibElement> follows(Layer.Drbd resource, Layer.Drbd first) {
+    String id = id(resource);
+    return List.of(
+        CibElement.of(
+            "rsc_colocation",
+            "id",
+            id + "-with-" + first.name(),
+            "rsc",
+            id,
+            "with-rsc",
+            id(first),
+            "score",
+            "INFINITY"),
+        CibElement.of(
+            "rsc_order",
+            "id",
+            id + "-follows-" + first.name(),
+            "first",
+            id(first),
+            "then",
+            id,
+            "kind",
+            "Mandatory"));
+  }
+
+  /** A node earns a bonus only if it does for all members, whose scores and stickiness add up. */
   private List<CibElement> preferences(Layer.Drbd resource, NodeName preferred) {
     String id = id(resource);
     List<CibElement> all = new ArrayList<>();
+    List<Layer.Drbd> group = group(resource).members();
     all.add(CibElement.location(id, "prefer", preferred, "50"));
     // a bonus for the other nodes: a negative score would keep the resource off the only node that
     // can run it
-    all.add(rule(id, "connected", "1000", new Test(avoid(resource), "ne", "yes")));
+    all.add(
+        rule(
+            id,
+            "connected",
+            "1000",
+            group.stream().map(each -> new Test(avoid(each), "ne", "yes")).toArray(Test[]::new)));
     if (members.cluster().policy().failback()) {
-      all.add(
-          rule(
-              id,
-              "failback",
-              "300",
-              new Test(replica(resource), "eq", "uptodate"),
-              new Test("#uname", "eq", preferred.text()),
-              new Test(trouble(resource), "eq", "0")));
+      List<Test> tests = new ArrayList<>();
+      group.forEach(each -> tests.add(new Test(replica(each), "eq", "uptodate")));
+      tests.add(new Test("#uname", "eq", preferred.text()));
+      group.forEach(each -> tests.add(new Test(trouble(each), "eq", "0")));
+      all.add(rule(id, "failback", "300", tests.toArray(Test[]::new)));
     }
     return all;
   }

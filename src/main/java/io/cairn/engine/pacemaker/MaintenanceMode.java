@@ -44,7 +44,10 @@ public final class MaintenanceMode {
       return isOnItsNode;
     }
     Layer layer = cluster.layer(name);
-    return cluster.upFrom(resource).contains(layer) || cluster.upFrom(layer).contains(resource);
+    return cluster.groupOf(resource).members().stream()
+        .anyMatch(
+            member ->
+                cluster.upFrom(member).contains(layer) || cluster.upFrom(layer).contains(member));
   }
 
   /** The steps that put the resources into maintenance mode, until Cairn releases the nodes. */

@@ -17,7 +17,7 @@ import java.util.Optional;
  * The effect of a failure on a DRBD resource and the layers over it. It follows "Failure scenarios"
  * in docs/high-availability.md.
  *
- * @param resource of three replicas, the stacked resource
+ * @param resource of three replicas, the stacked resource; of a group, the first member
  */
 record ResourceOutage(Baseline baseline, PacemakerOutlook pacemaker, Layer.Drbd resource) {
   Optional<Consequence> of(Fault fault) {
@@ -29,17 +29,22 @@ record ResourceOutage(Baseline baseline, PacemakerOutlook pacemaker, Layer.Drbd 
     // of two primaries, the one that survives
     Optional<NodeName> active =
         nodes().stream()
-            .filter(each -> baseline.isActive(resource, each))
+            .filter(each -> members().stream().allMatch(one -> baseline.isActive(one, each)))
             .min(Comparator.comparing(node::equals));
     if (active.isEmpty()) {
       return Optional.of(
-          is(Outcome.UNCERTAIN, resource.name() + " is not primary on any node that answers."));
+          is(
+              Outcome.UNCERTAIN,
+              members().size() > 1
+                  ? cluster().groupOf(resource).names()
+                      + " are not primary on one node that answers."
+                  : resource.name() + " is not primary on any node that answers."));
     }
     if (baseline
         .findings(Code.DRBD_IO_SUSPENDED)
         .anyMatch(
             finding ->
-                finding.location().isOf(resource.name())
+                members().stream().anyMatch(one -> finding.location().isOf(one.name()))
                     || finding.location().isOf(lower().name()))) {
       return Optional.of(is(Outcome.UNCERTAIN, "I/O is suspended already: resolve DRBD-45 first."));
     }
@@ -115,7 +120,8 @@ record ResourceOutage(Baseline baseline, PacemakerOutlook pacemaker, Layer.Drbd 
 
   private Optional<Consequence> diskLost(Fault.Disk disk, NodeName active) {
     NodeName node = disk.node();
-    if (!nodes().contains(node) || !baseline.impact(disk).holds().contains(replicaOn(node))) {
+    if (!nodes().contains(node)
+        || replicasOn(node).stream().noneMatch(baseline.impact(disk).holds()::contains)) {
       return Optional.empty();
     }
     List<NodeName> left = currentWithout(node);
@@ -225,19 +231,18 @@ record ResourceOutage(Baseline baseline, PacemakerOutlook pacemaker, Layer.Drbd 
                 !peer.equals(active) && (peer.equals(link.node()) || active.equals(link.node())))
         .filter(
             peer ->
-                between(active, peer)
-                    .network()
-                    .map(link::carries)
-                    .orElseGet(
-                        () ->
-                            cluster()
-                                .node(link.node())
-                                .address()
-                                .filter(link::carries)
-                                .isPresent()))
+                cluster().groupOf(between(active, peer)).members().stream()
+                    .anyMatch(member -> replicatesOver(link, member)))
         .flatMap(peer -> behind(peer, active).stream())
         .distinct()
         .toList();
+  }
+
+  private boolean replicatesOver(Fault.Link link, Layer.Drbd member) {
+    return member
+        .network()
+        .map(link::carries)
+        .orElseGet(() -> cluster().node(link.node()).address().filter(link::carries).isPresent());
   }
 
   private Consequence continues(NodeName active, String detail, List<NodeName> left) {
@@ -262,7 +267,8 @@ record ResourceOutage(Baseline baseline, PacemakerOutlook pacemaker, Layer.Drbd 
   }
 
   private String yielding(NodeName next) {
-    List<Layer> stopped = cluster().yieldingTo(resource, next);
+    List<Layer> stopped =
+        members().stream().flatMap(one -> cluster().yieldingTo(one, next).stream()).toList();
     return stopped.isEmpty()
         ? ""
         : " Layers that yield are stopped there: " + FailureImpact.names(stopped) + ".";
@@ -271,7 +277,7 @@ record ResourceOutage(Baseline baseline, PacemakerOutlook pacemaker, Layer.Drbd 
   /** The nodes with a current replica; those of the pair come first. */
   private List<NodeName> current() {
     return nodes().stream()
-        .filter(node -> baseline.isCurrent(replicaOn(node), node))
+        .filter(node -> replicasOn(node).stream().allMatch(one -> baseline.isCurrent(one, node)))
         // the pair's replicas only mirror the pair's end of the stacked resource
         .filter(
             node ->
@@ -306,8 +312,12 @@ record ResourceOutage(Baseline baseline, PacemakerOutlook pacemaker, Layer.Drbd 
     return pair().contains(node);
   }
 
-  private Layer.Drbd replicaOn(NodeName node) {
-    return isInPair(node) ? lower() : resource;
+  private List<Layer.Drbd> members() {
+    return cluster().groupOf(resource).members();
+  }
+
+  private List<Layer.Drbd> replicasOn(NodeName node) {
+    return cluster().groupOf(isInPair(node) ? lower() : resource).members();
   }
 
   private Layer.Drbd between(NodeName one, NodeName other) {

@@ -72,6 +72,7 @@ public record Risks(ClusterName cluster, boolean isLive, List<Scenario> scenario
         new ActiveActiveOutage(baseline, layer).of(fault).ifPresent(all::add);
       } else if (layer instanceof Layer.Drbd resource
           && cluster.nodesOf(resource).size() > 1
+          && cluster.groupOf(resource).first().equals(resource)
           && cluster.thirdCopyOf(resource).isEmpty()) {
         new ResourceOutage(baseline, pacemaker, resource).of(fault).ifPresent(all::add);
       }

@@ -145,10 +145,70 @@ class DecisionsTest {
     assertThat(after(members, "a:cairn-replica-r0=unusable", back)).isEqualTo(where);
   }
 
+  /** A service needs r0 and r1, which run on a. */
+  @ParameterizedTest
+  @CsvSource({
+    "a:cairn-avoid-r1=no, on a",
+    "a:cairn-avoid-r0=yes, on b",
+    "a:cairn-avoid-r1=yes, on b",
+    "a:cairn-avoid-r0=yes b:cairn-avoid-r1=yes, on a",
+    "a:cairn-avoid-r0=yes b:cairn-behind-r1=yes, on a",
+    "a:cairn-replica-r1=unusable, on b",
+    "a:cairn-replica-r0=unusable b:cairn-behind-r1=yes, stopped",
+    "a:cairn-replica-r1=unusable b:cairn-replica-r0=unusable, stopped"
+  })
+  void aGroupRunsOnlyWhereAllItsResourcesMay(String attributes, String where) throws Exception {
+    Members members = group("");
+    assertThat(line("then", members, simulated(members, "", attributes)))
+        .isEqualTo("then: r0 %1$s, r1 %1$s\n".formatted(where));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"uptodate, on a", "remote, on b"})
+  void aGroupFailsBackWhenAllItsResourcesAreInSync(String second, String where) throws Exception {
+    Members members = group("failback: true\n");
+    String back =
+        "a:cairn-replica-r0=uptodate a:cairn-trouble-r0=0 a:cairn-trouble-r1=0 a:cairn-replica-r1="
+            + second;
+    assertThat(line("then", members, simulated(members, "a:cairn-replica-r0=unusable", back)))
+        .isEqualTo("then: r0 %1$s, r1 %1$s\n".formatted(where));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"r0", "r1"})
+  void aGroupMovesInOrderAfterTheThirdFailureOfAnyMember(String failing) throws Exception {
+    Members members = group("");
+    simulate(begin(members, List.of()), failed(0), List.of());
+    assertThat(dies(members.nodes().getFirst(), members, failed(0)))
+        .isEqualTo("a dies: r0 on b, r1 on b\n");
+    List<String> failure = List.of("--op-inject=cairn-" + failing + "_monitor_10000@a=1");
+    simulate(failed(0), failed(1), failure);
+    simulate(failed(1), failed(2), failure);
+    assertThat(simulate(failed(2), failed(3), failure).all("rsc_action"))
+        .map(CibElement::attributes)
+        .map(action -> action.get("op") + " " + action.get("resource") + " " + action.get("node"))
+        .filteredOn(action -> action.matches("(start|stop) cairn-r.*"))
+        .containsExactly(
+            "stop cairn-r1 a", "stop cairn-r0 a", "start cairn-r0 b", "start cairn-r1 b");
+  }
+
+  private static Members group(String more) {
+    return new Members(
+        parsed(
+            text(new String[] {"a", "b"}, new String[] {"r0=a b", "r1=a b"})
+                + "  db: { type: service, over: [data-r0, data-r1], unit: db.service }\n"
+                + more));
+  }
+
   /**
    * Where r0 runs when it was started with the first node attributes, and they become the second.
    */
   private String after(Members members, String first, String second) throws Exception {
+    return where(
+        simulated(members, first, second).all("revised_cluster_status").getFirst(), "cairn-r0");
+  }
+
+  private CibElement simulated(Members members, String first, String second) throws Exception {
     Path state = begin(members, List.of());
     CibElement result = CibElement.of("none");
     for (String attributes : List.of(first, second)) {
@@ -162,7 +222,7 @@ class DecisionsTest {
       }
       result = simulate(state, state, List.of());
     }
-    return where(result.all("revised_cluster_status").getFirst(), "cairn-r0");
+    return result;
   }
 
   private Path failed(int times) {

@@ -30,6 +30,7 @@ public final class DeclaredResourceRules {
       rate(resource, cluster).ifPresent(findings::add);
       name(resource).ifPresent(findings::add);
     }
+    findings.addAll(GroupRules.schedules(cluster));
     return List.copyOf(findings);
   }
 

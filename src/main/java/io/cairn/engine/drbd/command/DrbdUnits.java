@@ -32,7 +32,7 @@ public final class DrbdUnits {
             .map(below -> upOverPair(resource, below, node, cluster))
             .orElseGet(() -> up(resource, node, cluster)),
         boot(
-            resource.name(),
+            new GroupBoot(resource, cluster.groupOf(resource)),
             cluster.failover() == Failover.AUTOMATIC
                 ? "ConditionPathExists=!" + FencePeer.DECIDES + "\n"
                 : "",
@@ -144,7 +144,8 @@ public final class DrbdUnits {
 
   // Waits indefinitely, so the boot does not wait for it. It also waits for the resource to come
   // up; with Requires= it would end at the resource's first failure.
-  private static ManagedFile boot(LayerName name, String unless, String install) {
+  private static ManagedFile boot(GroupBoot boot, String unless, String install) {
+    LayerName name = boot.resource().name();
     return unit(
         DrbdPaths.bootUnit(name),
         Script.of(
@@ -158,13 +159,13 @@ public final class DrbdUnits {
                     @conditions@
                     [Service]
                     Type=exec
-                    ExecStart=/bin/sh @script@ boot @resource@
+                    ExecStart=@command@
                     """)
                 .withShell("resource", name)
-                .withShell("script", DrbdPaths.SCRIPT)
+                .withShell("command", boot.command())
                 .withShell("upUnit", DrbdPaths.upUnit(name))
                 .withShell("marker", Units.holderMark(name))
-                .withShell("conditions", unless)
+                .withShell("conditions", boot.conditions() + unless)
                 .text()
             + install);
   }
@@ -232,9 +233,19 @@ public final class DrbdUnits {
             .text());
   }
 
+  /**
+   * The layers that the resource's target starts. In a group, the last member's target starts the
+   * upper layers of all members, so nothing is mounted before all are primary.
+   */
+  private static Stream<Layer> startedBy(Layer.Drbd resource, Cluster cluster) {
+    boolean isLast = cluster.groupOf(resource).last().equals(resource);
+    return cluster.movingWith(resource).stream()
+        .filter(layer -> layer instanceof Layer.Drbd ? layer.equals(resource) : isLast);
+  }
+
   private static ManagedFile target(Layer.Drbd resource, Cluster cluster) {
     String wanted =
-        cluster.movingWith(resource).stream()
+        startedBy(resource, cluster)
             .flatMap(layer -> Units.active(layer, cluster).stream())
             .distinct()
             .map("Wants=%s\n"::formatted)

@@ -15,6 +15,7 @@ import io.cairn.engine.drbd.state.ResourceFacts;
 import io.cairn.engine.drbd.state.ResourceFile;
 import io.cairn.engine.drbd.state.Role;
 import io.cairn.engine.step.Condition;
+import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NearPair;
@@ -23,6 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * One declared resource with everything that the survey saw of it.
@@ -30,13 +33,16 @@ import java.util.Set;
  * @param nodes the two endpoints; for a pair, its active node
  * @param seen the endpoints that answered, in file order
  * @param near the endpoint that is a pair; empty if both endpoints are single nodes
+ * @param groupNode the current or future primary of the resources that move together with this one;
+ *     empty if it moves alone, or if no member determines the node
  */
 public record ResourceView(
     Layer.Drbd declared,
     MinorPortAllocation.Slot slot,
     List<NodeName> nodes,
     List<OnNode> seen,
-    Optional<NearEnd> near) {
+    Optional<NearEnd> near,
+    Optional<NodeName> groupNode) {
   public ResourceView {
     nodes = List.copyOf(nodes);
     seen = List.copyOf(seen);
@@ -140,15 +146,43 @@ public record ResourceView(
 
   private static ResourceView looked(
       Layer.Drbd resource, Context context, MinorPortAllocation allotment) {
-    List<NodeName> nodes = context.cluster().nodesOf(resource);
-    MinorPortAllocation.Slot slot = allotment.of(resource.name());
     return resource
         .pair()
         .map(pair -> overPair(resource, pair, context, allotment))
         .orElseGet(
             () ->
-                new ResourceView(
-                    resource, slot, nodes, seen(resource, nodes, slot, context), Optional.empty()));
+                ofTwoNodes(resource, context, allotment, groupNode(resource, context, allotment)));
+  }
+
+  private static ResourceView ofTwoNodes(
+      Layer.Drbd resource,
+      Context context,
+      MinorPortAllocation allotment,
+      Optional<NodeName> groupNode) {
+    List<NodeName> nodes = context.cluster().nodesOf(resource);
+    MinorPortAllocation.Slot slot = allotment.of(resource.name());
+    return new ResourceView(
+        resource, slot, nodes, seen(resource, nodes, slot, context), Optional.empty(), groupNode);
+  }
+
+  /** Applies the order of {@link #active} to all members at once. */
+  private static Optional<NodeName> groupNode(
+      Layer.Drbd resource, Context context, MinorPortAllocation allotment) {
+    DrbdGroup group = context.cluster().groupOf(resource);
+    if (!group.hasSeveral()) {
+      return Optional.empty();
+    }
+    List<ResourceView> members =
+        group.members().stream()
+            .map(member -> ofTwoNodes(member, context, allotment, Optional.empty()))
+            .toList();
+    return Stream.<Function<ResourceView, Optional<NodeName>>>of(
+            member -> member.primaries().stream().findFirst(),
+            ResourceView::toldByPeer,
+            ResourceView::holder,
+            ResourceView::withOnlyReplica)
+        .flatMap(evidence -> members.stream().map(evidence).flatMap(Optional::stream))
+        .findFirst();
   }
 
   private static ResourceView overPair(
@@ -167,7 +201,13 @@ public record ResourceView(
     }
     Optional<OnNode> other = seen(resource, List.of(idle), slot, context).stream().findFirst();
     ResourceView view =
-        new ResourceView(resource, slot, ends, seen, Optional.of(new NearEnd(pair, active, other)));
+        new ResourceView(
+            resource,
+            slot,
+            ends,
+            seen,
+            Optional.of(new NearEnd(pair, active, other)),
+            Optional.empty());
     return StackedResourceInsertion.isPending(view, lower) ? view.withoutNearEnd() : view;
   }
 
@@ -182,7 +222,7 @@ public record ResourceView(
               ? new OnNode(on.node(), on.facts(), on.known().with(disk), Optional.empty())
               : on);
     }
-    return new ResourceView(declared, slot, nodes, ends, near);
+    return new ResourceView(declared, slot, nodes, ends, near, groupNode);
   }
 
   private static List<OnNode> seen(
@@ -282,28 +322,40 @@ public record ResourceView(
   }
 
   /**
-   * The current or future primary. In order: the observed primary, the last primary, the node with
-   * the only replica, the preferred node.
+   * The current or future primary. In order: the observed primary, the node of its group, the last
+   * primary, the node with the only replica, the preferred node.
    */
   public List<NodeName> active() {
     if (declared.isShared()) {
       return nodes;
     }
-    List<NodeName> primaries = seen.stream().filter(OnNode::isPrimary).map(OnNode::node).toList();
+    List<NodeName> primaries = primaries();
     if (!primaries.isEmpty()) {
       return primaries;
     }
-    Optional<NodeName> toldByPeer =
-        seen.stream()
-            .filter(one -> one.minor().filter(m -> m.role().peer() == Role.PRIMARY).isPresent())
-            .map(one -> peerOf(one.node()))
-            .findFirst();
     return List.of(
-        toldByPeer
+        toldByPeer()
+            .or(() -> groupNode)
             .or(this::holder)
-            // the peer's full sync may take hours
-            .or(() -> ReplicaRebuild.of(this).map(rebuild -> rebuild.from().node()))
+            .or(this::withOnlyReplica)
             .orElseGet(this::preferred));
+  }
+
+  /** The nodes that answered, and are primary. */
+  public List<NodeName> primaries() {
+    return seen.stream().filter(OnNode::isPrimary).map(OnNode::node).toList();
+  }
+
+  private Optional<NodeName> toldByPeer() {
+    return seen.stream()
+        .filter(one -> one.minor().filter(m -> m.role().peer() == Role.PRIMARY).isPresent())
+        .map(one -> peerOf(one.node()))
+        .findFirst();
+  }
+
+  /** The peer's full sync may take hours. */
+  private Optional<NodeName> withOnlyReplica() {
+    return ReplicaRebuild.of(this).map(rebuild -> rebuild.from().node());
   }
 
   private Optional<NodeName> holder() {

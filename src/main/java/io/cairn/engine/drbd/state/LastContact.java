@@ -4,6 +4,10 @@ import io.cairn.engine.fact.Probe;
 import io.cairn.graph.LayerName;
 import io.cairn.shell.Reply;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,6 +21,10 @@ import java.util.regex.Pattern;
  */
 public record LastContact(String at, Duration ago) {
   private static final Pattern ANSWER = Pattern.compile("(\\S+) (\\d+)");
+
+  /** journalctl prints the offset with or without a colon, depending on its version. */
+  private static final DateTimeFormatter SHORT_ISO =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss[XXX][XX]", Locale.ROOT);
 
   /**
    * Searches the kernel log of this boot; prints nothing without a match. DRBD takes some seconds
@@ -39,6 +47,11 @@ public record LastContact(String at, Duration ago) {
           --grep='drbd %1$s: .*%2$s' | tail -n 1 | cut -d ' ' -f 1)
         [ -z "$last" ] || echo "$last $(($(date +%%s) - $(date -d "$last" +%%s)))\""""
             .formatted(resource, KernelLog.LOSS));
+  }
+
+  /** The time of {@link #at}. */
+  public Instant time() {
+    return OffsetDateTime.parse(at, SHORT_ISO).toInstant();
   }
 
   /** Parses the reply; empty if the log has no lost connection. */

@@ -1,0 +1,76 @@
+package io.cairn.engine.drbd.check;
+
+import io.cairn.diagnostic.Code;
+import io.cairn.diagnostic.Finding;
+import io.cairn.diagnostic.Location;
+import io.cairn.engine.Context;
+import io.cairn.engine.drbd.plan.ResourceView;
+import io.cairn.engine.drbd.state.MinorPortAllocation;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.DrbdGroup;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The checks of resources that move together. */
+final class GroupRules {
+  private GroupRules() {}
+
+  /**
+   * The error for members that are primary on different nodes; only the operator may choose which
+   * layers are interrupted. A member with two primaries has its own finding.
+   */
+  static Optional<Finding> split(Layer.Drbd resource, Context context) {
+    DrbdGroup group = context.cluster().groupOf(resource);
+    if (!group.hasSeveral()) {
+      return Optional.empty();
+    }
+    Map<Layer.Drbd, NodeName> primaries = new LinkedHashMap<>();
+    for (Layer.Drbd member : group.members()) {
+      List<NodeName> nodes =
+          ResourceView.of(member, context, MinorPortAllocation.in(context)).primaries();
+      if (nodes.size() == 1) {
+        primaries.put(member, nodes.getFirst());
+      }
+    }
+    List<NodeName> nodes = primaries.values().stream().distinct().toList();
+    if (nodes.size() < 2) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Finding.error(Code.DRBD_GROUP_SPLIT)
+            .at(Location.of(group.first().name()))
+            .saw(
+                primaries.entrySet().stream()
+                    .map(each -> each.getKey().name() + " is primary on " + each.getValue())
+                    .collect(Collectors.joining(", ")),
+                "all of them primary on one node")
+            .because(
+                "A service depends on these resources, and needs all of them on its node.",
+                "Move them to one node, which interrupts the layers on the other one. Then run 'cairn apply':\n  cairn move %s %s"
+                    .formatted(group.first().name(), nodes.getFirst())));
+  }
+
+  /** The warnings for snapshot schedules that cover only a part of a service's data. */
+  static List<Finding> schedules(Cluster cluster) {
+    return cluster.servicesOverSeveralResources().stream()
+        .filter(
+            service ->
+                cluster.downFrom(service).stream().anyMatch(each -> !each.snapshots().isEmpty()))
+        .map(
+            service ->
+                Finding.warning(Code.SNAP_SEVERAL_RESOURCES)
+                    .at(Location.of(service.name()))
+                    .saw(
+                        "scheduled snapshots below a service with several DRBD resources",
+                        "snapshots of all its data at one point in time")
+                    .because(
+                        "Each layer is snapshotted at its own time. A database may not start from these snapshots, or be corrupt.",
+                        "Use the service's own backup tool, or put all its data on one file system."))
+        .toList();
+  }
+}
