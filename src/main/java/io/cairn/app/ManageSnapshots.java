@@ -10,6 +10,7 @@ import io.cairn.app.session.Session;
 import io.cairn.engine.lvm.sizing.SnapshotCowSize;
 import io.cairn.engine.snapshot.Snapshot;
 import io.cairn.engine.snapshot.SnapshotName;
+import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.operate.Apply;
 import io.cairn.operate.Snapshots;
@@ -28,7 +29,7 @@ public record ManageSnapshots(Invocation invocation, boolean isDryRun) {
     return change(
         layer,
         new Approval.NotNeeded(),
-        (all, of) -> warned(all, of, all.create(of, snapshotName(name), size)));
+        (all, of) -> warned(all.cluster(), of, all.create(of, snapshotName(name), size)));
   }
 
   /** The snapshots of that layer, or of all layers. */
@@ -44,7 +45,10 @@ public record ManageSnapshots(Invocation invocation, boolean isDryRun) {
     return change(
         layer,
         new Approval.Named(layer, invocation.yes(), destroy),
-        (all, of) -> warned(all, of, all.restore(of, snapshotName(name))));
+        (all, of) -> {
+          refusePartialRestore(of, all.cluster());
+          return all.restore(of, snapshotName(name));
+        });
   }
 
   public Result delete(String layer, String name) {
@@ -54,17 +58,29 @@ public record ManageSnapshots(Invocation invocation, boolean isDryRun) {
         (all, of) -> all.delete(of, snapshotName(name)));
   }
 
-  private Snapshots.Answer warned(Snapshots snapshots, Layer layer, Snapshots.Answer answer) {
+  private Snapshots.Answer warned(Cluster cluster, Layer layer, Snapshots.Answer answer) {
     if (answer instanceof Snapshots.Answer.Possible) {
-      for (Layer service : snapshots.coveredInPart(layer)) {
+      for (Layer service : cluster.servicesPartlyOver(layer)) {
         invocation
             .reporter()
             .warn(
-                "%s has data on several DRBD resources, and this snapshot covers only %s. Its parts fit together only if they are snapshotted while %1$s is stopped, and restored together."
+                "%s has data on several DRBD resources, and this snapshot covers only %s. It does not fit a snapshot of the others if %1$s runs in between."
                     .formatted(service.name(), layer.name()));
       }
     }
     return answer;
+  }
+
+  /** A restore ends by starting the service, which would then run on old and new data. */
+  static void refusePartialRestore(Layer layer, Cluster cluster) {
+    Layer service = cluster.servicesPartlyOver(layer).stream().findFirst().orElse(null);
+    if (service != null) {
+      throw UserException.refused(
+          "%s has data on several DRBD resources, and would start after only a part of it is restored."
+              .formatted(service.name()),
+          "Run 'cairn destroy %1$s', which keeps its data, and take %1$s out of the cluster file. Restore each part, then declare %1$s again and apply."
+              .formatted(service.name()));
+    }
   }
 
   static SnapshotName snapshotName(String text) {

@@ -111,6 +111,8 @@ public enum Code implements MessageCode {
   DRBD_VERSION_9_METADATA("DRBD-47", "Disk belongs to a resource of DRBD 9"),
   DRBD_OTHER_VERSION_AT_BOOT("DRBD-48", "Another DRBD version would load after a reboot"),
   DRBD_GROUP_SPLIT("DRBD-49", "A service's resources are primary on different nodes"),
+  DRBD_GROUP_MEMBER_NOT_PRIMARY(
+      "DRBD-50", "A resource must be primary before it joins a running one"),
 
   EXPORT_FOREIGN("EXPORT-01", "The node's server has exports of its own"),
   EXPORT_NO_SECRET("EXPORT-02", "Password is not set"),

@@ -102,7 +102,12 @@ record FaultInjection(Drill drill) {
         Script.resource(FaultInjection.class, "broken-start.sh")
             .withoutFinalNewline()
             .withShell("listUnits", each(monitoredUnits(), FaultInjection::workers))
-            .withShell("resource", drill.cluster().lowestOf(drill.resources().getFirst()).name())
+            .withShell(
+                "resource",
+                drill
+                    .cluster()
+                    .lowestOf(drill.cluster().groupOf(drill.resources().getFirst()).last())
+                    .name())
             .withShell("active", drill.node())
             .text();
     return List.of(

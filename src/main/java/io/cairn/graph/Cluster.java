@@ -376,6 +376,11 @@ public final class Cluster {
         .toList();
   }
 
+  /** The services over that layer that have further data on another DRBD resource. */
+  public List<Layer> servicesPartlyOver(Layer layer) {
+    return servicesOverSeveralResources().stream().filter(upFrom(layer)::contains).toList();
+  }
+
   /** The resources of that resource's group, and all layers that fail over with them, bottom up. */
   public List<Layer> movingWith(Layer.Drbd resource) {
     List<Layer.Drbd> members = groupOf(resource).members();

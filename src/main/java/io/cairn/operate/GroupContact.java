@@ -51,15 +51,15 @@ record GroupContact(DrbdGroup group, Map<Layer.Drbd, LastContact> contacts) {
         : contacts.values().stream().min(Comparator.comparing(LastContact::time));
   }
 
-  /** Whether the log shows that the connections did not end by the same event. */
+  /** Whether the connections may have ended by different events: true if the log lacks one. */
   boolean differs() {
-    if (contacts.isEmpty()) {
-      return false;
+    if (contacts.size() < group.members().size()) {
+      return true;
     }
     List<LastContact> sorted =
         contacts.values().stream().sorted(Comparator.comparing(LastContact::time)).toList();
     Duration gap = Duration.between(sorted.getFirst().time(), sorted.getLast().time());
-    return contacts.size() < group.members().size() || gap.compareTo(tolerance()) > 0;
+    return gap.compareTo(tolerance()) > 0;
   }
 
   private Duration tolerance() {

@@ -178,7 +178,7 @@ public final class ManualFailover {
   private static Prospect lostAtDifferentTimes(
       GroupContact contact, NodeName to, List<NodeName> dead) {
     return new Prospect.Impossible(
-        "the resources on %s did not lose their peer at the same time (%s).%s"
+        "the resources on %s are not known to have lost their peer at the same time (%s).%s"
             .formatted(to, contact.text(), mixed(contact.group())),
         """
         Bring %s back: it has the latest writes. If it is lost for good, restore a backup, or check the data after:
@@ -243,7 +243,7 @@ public final class ManualFailover {
                 .steps(dead, resources, each -> word.givesUp(each, context.cluster())));
     GroupContact contact =
         GroupContact.ask(site, context.cluster().groupOf(resources.getFirst()), to);
-    if (needsSameContact(resources.getFirst(), context, word) && contact.differs()) {
+    if (needsSameContact(resources.getFirst(), to, context, word) && contact.differs()) {
       return lostAtDifferentTimes(contact, to, dead);
     }
     return new Prospect.Possible(
@@ -258,10 +258,11 @@ public final class ManualFailover {
   /**
    * With automatic failover a primary bans its peer before it writes alone, and the ban decides.
    */
-  private static boolean needsSameContact(Layer.Drbd resource, Context context, Word word) {
+  private static boolean needsSameContact(
+      Layer.Drbd resource, NodeName to, Context context, Word word) {
     Cluster cluster = context.cluster();
     return cluster.groupOf(resource).hasSeveral()
-        && cluster.failover(resource) == io.cairn.graph.Failover.MANUAL
+        && !new ManualTakeover(context, to).manages(resource)
         && !word.givesUp(resource, cluster);
   }
 

@@ -76,7 +76,7 @@ sealed interface SnapshotTarget {
           new Nothing(
               layer.name()
                   + " has data on several DRBD resources, and no snapshot covers them at one point in time.",
-              "Stop the service, and snapshot each of its file systems or resources. Restore them together.");
+              "Use the service's own backup tool, or snapshot each of its file systems while it cannot run.");
       case Layer.Top top ->
           context
               .engines()

@@ -11,6 +11,7 @@ import io.cairn.engine.lxc.SubvolumeSnapshots;
 import io.cairn.engine.snapshot.Snapshot;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.plan.Plan;
@@ -66,11 +67,8 @@ public final class Snapshots {
     };
   }
 
-  /** The services over that layer that have further data on another DRBD resource. */
-  public List<Layer> coveredInPart(Layer layer) {
-    return context.cluster().servicesOverSeveralResources().stream()
-        .filter(context.cluster().upFrom(layer)::contains)
-        .toList();
+  public Cluster cluster() {
+    return context.cluster();
   }
 
   /** All snapshots in the cluster, each once. */

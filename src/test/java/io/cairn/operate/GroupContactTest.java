@@ -27,7 +27,7 @@ class GroupContactTest {
     "2026-11-20T14:05:34+00:00, 2026-11-20T14:05:03+00:00, true",
     "2026-10-25T02:59:58+02:00, 2026-10-25T02:00:05+01:00, false",
     "2026-11-20T14:05:03+00:00, '',                        true",
-    "'',                        '',                        false"
+    "'',                        '',                        true"
   })
   void lossesThatAreFarApartDiffer(String first, String last, boolean differs) throws IOException {
     String text =

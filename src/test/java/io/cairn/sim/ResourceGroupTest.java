@@ -69,7 +69,22 @@ final class ResourceGroupTest {
       runsOn(scenario, "n2");
 
       world.switchOff(world.server("n2"));
-      scenario.mustComplete(scenario.failover("data", "n1"));
+      // a simulated node has no kernel log, like one that has rebooted
+      assertThat(scenario.failover("data", "n1"))
+          .isInstanceOfSatisfying(
+              ManualFailover.Prospect.Impossible.class,
+              no -> assertThat(no.why()).contains("r0: unknown, r1: unknown"));
+      succeeds(
+          type(
+              scenario,
+              "failover",
+              "data",
+              "n1",
+              "--yes",
+              "--dead",
+              "n2",
+              "--accept-data-loss",
+              "r0"));
       runsOn(scenario, "n1");
       world.mend();
       scenario.mustComplete(scenario.rejoin("n2"));
@@ -126,13 +141,18 @@ final class ResourceGroupTest {
   }
 
   @Test
-  void aNewResourceIsPromotedWhereTheServiceRuns() {
+  void aNewResourceIsBuiltBeforeItJoinsARunningOne() {
     String one = FILE.replaceAll("(?m)^  (r1|vg|lv|wal):.*\n", "").replace("[data, wal]", "data");
     try (Scenario scenario = applied(one)) {
-      scenario.move("db", "n2");
       scenario.declare(FILE, "the service gets a second resource");
+      assertThat(scenario.apply()).isInstanceOf(Apply.Outcome.Refused.class);
+      assertThat(type(scenario, "status").toString()).contains("DRBD-50");
+
+      scenario.declare(FILE.replace("[data, wal]", "data"), "the second resource alone");
       assertThat(scenario.apply()).isInstanceOf(Apply.Outcome.Applied.class);
-      runsOn(scenario, "n2");
+      scenario.declare(FILE, "the service uses it");
+      assertThat(scenario.apply()).isInstanceOf(Apply.Outcome.Applied.class);
+      runsOn(scenario, "n1");
       scenario.mustBeWhole();
     }
   }
@@ -196,6 +216,8 @@ final class ResourceGroupTest {
                       /* isDryRun= */ true)
                   .create("wal", "now", Optional.of("16M")));
       assertThat(operator.lines()).anyMatch(line -> line.contains("snapshot covers only wal"));
+      assertThat(type(scenario, "snapshot", "restore", "wal", "now", "--yes").toString())
+          .contains("would start after only a part of it is restored");
       assertThat(type(scenario, "destroy", "r1", "--dry-run").toString())
           .contains("r1 cannot be destroyed alone");
     }

@@ -29,7 +29,8 @@ public record ManualTakeover(Context context, NodeName survivor) {
     return PacemakerOperations.members(context.cluster());
   }
 
-  private boolean manages(Layer.Drbd resource) {
+  /** Whether Pacemaker on the survivor decides about the resource. */
+  public boolean manages(Layer.Drbd resource) {
     return isMember() && context.cluster().failover(resource) == Failover.AUTOMATIC;
   }
 

@@ -108,6 +108,7 @@ public final class DrbdRules {
     findings.addAll(new BackingDiskRules(view, context).findings());
     findings.addAll(new StateRules(view, context).findings());
     GroupRules.split(view.declared(), context).ifPresent(findings::add);
+    GroupRules.joinsUnbuilt(view.declared(), context).ifPresent(findings::add);
     ReplicaRebuild.of(view).ifPresent(rebuild -> findings.addAll(rebuild.findings(context)));
     findings.addAll(new ResyncSnapshotRules(view, context).findings());
     return findings;

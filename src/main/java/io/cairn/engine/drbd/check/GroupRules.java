@@ -4,8 +4,10 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
+import io.cairn.engine.drbd.command.DrbdUnits;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
+import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;
@@ -53,6 +55,38 @@ final class GroupRules {
                 "A service depends on these resources, and needs all of them on its node.",
                 "Move them to one node, which interrupts the layers on the other one. Then run 'cairn apply':\n  cairn move %s %s"
                     .formatted(group.first().name(), nodes.getFirst())));
+  }
+
+  /**
+   * The error for a running resource that would join a member which is not primary yet. Its target
+   * would start nothing until that member is built, also after a failover or a reboot.
+   */
+  static Optional<Finding> joinsUnbuilt(Layer.Drbd resource, Context context) {
+    DrbdGroup group = context.cluster().groupOf(resource);
+    if (!group.hasSeveral()) {
+      return Optional.empty();
+    }
+    ManagedFile target = DrbdUnits.target(resource, context.cluster());
+    MinorPortAllocation slots = MinorPortAllocation.in(context);
+    boolean isJoining =
+        ResourceView.of(resource, context, slots).primaries().stream()
+            .flatMap(node -> context.facts(node).stream())
+            .anyMatch(facts -> !target.isIn(facts));
+    return group.members().stream()
+        .filter(
+            member -> isJoining && ResourceView.of(member, context, slots).primaries().isEmpty())
+        .findFirst()
+        .map(
+            unbuilt ->
+                Finding.error(Code.DRBD_GROUP_MEMBER_NOT_PRIMARY)
+                    .at(Location.of(unbuilt.name()))
+                    .saw(
+                        "%s is in use, and %s is primary nowhere"
+                            .formatted(resource.name(), unbuilt.name()),
+                        "both of them primary")
+                    .because(
+                        "If this apply stopped halfway, the running layers would not start after a failover or a reboot.",
+                        "Apply the new resource and its file system first. Then add that to the 'over' of the service, and apply again."));
   }
 
   /** The warnings for snapshot schedules that cover only a part of a service's data. */

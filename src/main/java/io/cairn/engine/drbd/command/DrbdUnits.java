@@ -243,7 +243,8 @@ public final class DrbdUnits {
         .filter(layer -> layer instanceof Layer.Drbd ? layer.equals(resource) : isLast);
   }
 
-  private static ManagedFile target(Layer.Drbd resource, Cluster cluster) {
+  /** The target unit, which starts the resource as primary with its upper layers. */
+  public static ManagedFile target(Layer.Drbd resource, Cluster cluster) {
     String wanted =
         startedBy(resource, cluster)
             .flatMap(layer -> Units.active(layer, cluster).stream())
