@@ -122,13 +122,13 @@ class DiagramSvgTest {
             .getDocumentElement();
     Area all = Area.of(root);
     List<Area> panels = areas(root, "panel");
-    List<Area> cards = areas(root, "card");
+    List<Area> boxes = areas(root, "layer-box");
     List<Area> labels = areas(root, "label");
     assertThat(panels).hasSameSizeAs(cluster.nodes().keySet());
     assertThat(all).matches(area -> panels.stream().allMatch(area::holds));
-    assertThat(cards)
-        .allSatisfy(card -> assertThat(panels).filteredOn(p -> p.holds(card)).hasSize(1));
-    for (List<Area> apart : List.of(panels, cards, labels)) {
+    assertThat(boxes)
+        .allSatisfy(box -> assertThat(panels).filteredOn(p -> p.holds(box)).hasSize(1));
+    for (List<Area> apart : List.of(panels, boxes, labels)) {
       assertThat(apart)
           .allSatisfy(one -> assertThat(apart).filteredOn(one::meets).containsExactly(one));
     }

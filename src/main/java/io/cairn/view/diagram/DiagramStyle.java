@@ -20,7 +20,7 @@ public final class DiagramStyle {
       .middle { text-anchor: middle; }
       .paper { fill: #ffffff; }
       .panel { fill: #f3f5f8; stroke: #c9d1d9; }
-      .card { fill: #ffffff; stroke: #7b8794; stroke-width: 1.2; }
+      .layer-box { fill: #ffffff; stroke: #7b8794; stroke-width: 1.2; }
       .standby { fill: #f9fafb; stroke-dasharray: 5 4; }
       .differs { stroke: #b86e00; stroke-width: 2; }
       .stripe { fill: #8b96a3; }
@@ -43,7 +43,7 @@ public final class DiagramStyle {
         .bad { fill: #ff8f85; }
         .paper { fill: #0d1117; }
         .panel { fill: #161b22; stroke: #373e47; }
-        .card { fill: #1f252d; stroke: #8b949e; }
+        .layer-box { fill: #1f252d; stroke: #8b949e; }
         .standby { fill: #191f26; }
         .differs { stroke: #f0b429; }
         .bar { fill: #373e47; }

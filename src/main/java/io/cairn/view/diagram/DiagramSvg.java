@@ -195,7 +195,7 @@ public final class DiagramSvg {
     svg.open("g", "role", "group");
     svg.text("title", box.told());
     rectangle(
-        "card"
+        "layer-box"
             + (box.use() == Use.STANDBY ? " standby" : "")
             + (box.difference().isPresent() ? " differs" : ""),
         area);
