@@ -162,12 +162,24 @@ public sealed interface Fault {
       }
       cluster.disksOf(node).keySet().forEach(path -> faults.add(new Disk(node, path)));
       cluster.networks().values().stream()
-          .filter(network -> network.isOn(node))
+          .filter(network -> hasLink(declared, network, cluster))
           .collect(
               Collectors.groupingBy(
                   network -> network.deviceOn(node), LinkedHashMap::new, Collectors.toList()))
           .forEach((nic, networks) -> faults.add(new Link(node, nic, networks)));
     }
     return faults;
+  }
+
+  /**
+   * A network that names no nodes counts as being on all of them. A node without layers, such as a
+   * witness, uses only the networks of its addresses; a host name may be in any network.
+   */
+  private static boolean hasLink(Node node, Network network, Cluster cluster) {
+    return network.isOn(node.name())
+        && (!network.devices().isEmpty()
+            || !cluster.bottomUpOn(node.name()).isEmpty()
+            || node.addresses().isEmpty()
+            || node.addresses().stream().anyMatch(network.subnet()::contains));
   }
 }
