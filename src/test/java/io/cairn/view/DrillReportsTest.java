@@ -91,7 +91,7 @@ class DrillReportsTest {
 
   @Test
   void forPrograms() throws IOException {
-    Golden.check("view/drill.json", DrillJson.of(cluster().name(), drills()));
+    Golden.check("view/drill.json", DrillJson.of(cluster().name(), true, drills()));
   }
 
   @Test

@@ -151,7 +151,7 @@ public final class DrillCommand implements Callable<Integer> {
     }
     try {
       put(".txt", DrillText.of(drills, Screen.plain(REPORT_WIDTH)));
-      put(".json", DrillJson.of(name, drills));
+      put(".json", DrillJson.of(name, cluster.lab, drills));
       put(".html", DrillHtml.of(name, drills));
     } catch (IOException e) {
       throw new UserException("the report cannot be written: " + e.getMessage(), e);

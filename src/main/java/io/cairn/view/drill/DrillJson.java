@@ -13,8 +13,8 @@ public final class DrillJson {
   private DrillJson() {}
 
   /** All drills as one JSON object. */
-  public static String of(ClusterName cluster, List<DrillResult> drills) {
-    ObjectNode all = Json.object().put("cluster", cluster.text());
+  public static String of(ClusterName cluster, boolean isLab, List<DrillResult> drills) {
+    ObjectNode all = Json.object().put("cluster", cluster.text()).put("lab", isLab);
     all.put("passed", drills.stream().allMatch(DrillResult::passed));
     all.set("drills", Json.array(drills, DrillJson::of));
     return Json.text(all);
