@@ -53,6 +53,7 @@ public record ApplyCluster(Invocation invocation) {
     try (Session session = invocation.changing("cairn apply")) {
       selection = part.apply(session.cluster());
       Context before = session.connection().survey();
+      session.expect(() -> List.of(ApplyOutcomes.storePlan(invocation.source().text(), before)));
       FenceCredentials approval = new FenceCredentials(session, before, approver.apply(session));
       Apply.Outcome outcome = Apply.run(session.connection(), before, selection, approval);
       result = ApplyOutcomes.finish(outcome, invocation.source().text(), before, session);

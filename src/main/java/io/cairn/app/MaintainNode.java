@@ -12,7 +12,11 @@ import io.cairn.operate.Move;
 import io.cairn.operate.Recovery;
 import io.cairn.plan.Plan;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** {@code cairn maintain}: evacuates a node for maintenance, and returns it to service. */
 public record MaintainNode(Invocation invocation, String name, boolean offline) {
@@ -46,6 +50,7 @@ public record MaintainNode(Invocation invocation, String name, boolean offline) 
           "%s, so the cluster would lose quorum without %s. Repair that first; nothing was changed."
               .formatted(needed.get(), node));
     }
+    session.expect(() -> evacuationPlans(session, context, node, mode));
     for (Layer.Drbd resource : Recovery.inUse(context, node)) {
       // an earlier move may have included it; Pacemaker stops a dual-primary one at standby
       Context now = session.survey();
@@ -61,24 +66,56 @@ public record MaintainNode(Invocation invocation, String name, boolean offline) 
     return addresses == Result.DONE ? Result.of(standby(session, node, true)) : addresses;
   }
 
-  private static Result moveAway(
-      Session session, Context context, Layer.Drbd resource, NodeName node, Move.Mode mode) {
-    String why = "";
-    for (NodeName other : context.cluster().nodesOf(resource)) {
-      if (!other.equals(node)) {
-        switch (Move.plan(context, resource, other, mode)) {
-          case Move.Prospect.Possible possible -> {
-            return MoveLayer.move(session, possible);
-          }
-          case Move.Prospect.Impossible(var reason, var correction) ->
-              why = reason + "\n" + correction;
-          case Move.Prospect.AlreadyThere _ -> {
-            return Result.DONE;
-          }
-        }
+  /** The plans of {@link #evacuate}, as far as that survey shows them. */
+  private static List<Plan> evacuationPlans(
+      Session session, Context context, NodeName node, Move.Mode mode) {
+    List<Plan> plans =
+        new ArrayList<>(
+            movePlans(
+                Recovery.inUse(context, node).stream()
+                    .map(resource -> prospect(context, resource, node, mode))
+                    .toList()));
+    plans.addAll(new MoveAddress(session).evacuationPlans(node, context));
+    plans.add(Plan.of(PacemakerOperations.standby(node, true, context)));
+    return plans;
+  }
+
+  /** The plans of the possible moves, except for a resource that an earlier move includes. */
+  private static List<Plan> movePlans(List<Move.Prospect> prospects) {
+    List<Plan> plans = new ArrayList<>();
+    Set<Layer.Drbd> moved = new HashSet<>();
+    for (Move.Prospect prospect : prospects) {
+      if (prospect instanceof Move.Prospect.Possible move && !moved.contains(move.base())) {
+        plans.add(move.plan());
+        move.shifts().forEach(shift -> moved.add(shift.resource()));
       }
     }
-    throw new UserException(resource.name() + " stays active on " + node + ": " + why);
+    return plans;
+  }
+
+  private static Result moveAway(
+      Session session, Context context, Layer.Drbd resource, NodeName node, Move.Mode mode) {
+    return switch (prospect(context, resource, node, mode)) {
+      case Move.Prospect.Possible possible -> MoveLayer.move(session, possible);
+      case Move.Prospect.AlreadyThere _ -> Result.DONE;
+      case Move.Prospect.Impossible(var why, var correction) ->
+          throw new UserException(
+              resource.name() + " stays active on " + node + ": " + why + "\n" + correction);
+    };
+  }
+
+  /** The move to the first other node that can take the resource, or else the last refusal. */
+  private static Move.Prospect prospect(
+      Context context, Layer.Drbd resource, NodeName node, Move.Mode mode) {
+    Move.Prospect prospect =
+        new Move.Prospect.Impossible(
+            "it has no replica on another node.", "Add a second node to it in the cluster file.");
+    for (NodeName other : context.cluster().nodesOf(resource)) {
+      if (!other.equals(node) && prospect instanceof Move.Prospect.Impossible) {
+        prospect = Move.plan(context, resource, other, mode);
+      }
+    }
+    return prospect;
   }
 
   static Result returnToService(Session session, NodeName node, Move.Mode mode) {
@@ -88,6 +125,7 @@ public record MaintainNode(Invocation invocation, String name, boolean offline) 
           "Pacemaker runs on no node, so %s stays in standby. 'cairn apply' starts it; then run this again."
               .formatted(node));
     }
+    session.expect(() -> returnPlans(context, node, mode));
     if (!standby(session, node, false)) {
       return Result.FAILED;
     }
@@ -109,6 +147,19 @@ public record MaintainNode(Invocation invocation, String name, boolean offline) 
       }
     }
     return Result.DONE;
+  }
+
+  /** The plans of {@link #returnToService}. No move to a node in standby can be planned yet. */
+  private static List<Plan> returnPlans(Context context, NodeName node, Move.Mode mode) {
+    List<Plan> plans = new ArrayList<>();
+    plans.add(Plan.of(PacemakerOperations.standby(node, false, context)));
+    plans.addAll(
+        movePlans(
+            Recovery.awayFromHome(context, node).stream()
+                .filter(away -> !Move.failsBack(context.cluster(), away))
+                .map(away -> Move.plan(context, away, node, mode))
+                .toList()));
+    return plans;
   }
 
   /**

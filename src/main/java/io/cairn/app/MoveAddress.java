@@ -104,25 +104,41 @@ record MoveAddress(Session session) {
 
   /** Moves each such floating IP of that node to the first other node that is ready. */
   Result evacuate(NodeName node, Context context) {
-    Cluster cluster = session.cluster();
-    for (Layer layer : cluster.bottomUpOn(node)) {
-      if (AddressMove.isMovable(layer, cluster) && context.activeOn(layer).contains(node)) {
-        AddressMove move = new AddressMove((Layer.Address) layer, context);
-        NodeName to =
-            cluster.nodesOf(layer).stream()
-                .filter(other -> !other.equals(node) && move.obstacle(other).isEmpty())
-                .findFirst()
-                .orElseThrow(
-                    () ->
-                        new UserException(
-                            "%s stays on %s: no other node is ready. See 'cairn status'."
-                                .formatted(layer.name(), node)));
-        Result moved = run(move, to);
-        if (moved != Result.DONE) {
-          return moved;
-        }
+    for (AddressMove move : heldBy(node, context)) {
+      NodeName to =
+          target(move, node)
+              .orElseThrow(
+                  () ->
+                      new UserException(
+                          "%s stays on %s: no other node is ready. See 'cairn status'."
+                              .formatted(move.layer().name(), node)));
+      Result moved = run(move, to);
+      if (moved != Result.DONE) {
+        return moved;
       }
     }
     return Result.DONE;
+  }
+
+  /** The plans of {@link #evacuate}. */
+  List<Plan> evacuationPlans(NodeName node, Context context) {
+    return heldBy(node, context).stream()
+        .flatMap(move -> target(move, node).map(move::steps).map(Plan::of).stream())
+        .toList();
+  }
+
+  private List<AddressMove> heldBy(NodeName node, Context context) {
+    Cluster cluster = session.cluster();
+    return cluster.bottomUpOn(node).stream()
+        .filter(layer -> AddressMove.isMovable(layer, cluster))
+        .filter(layer -> context.activeOn(layer).contains(node))
+        .map(layer -> new AddressMove((Layer.Address) layer, context))
+        .toList();
+  }
+
+  private Optional<NodeName> target(AddressMove move, NodeName from) {
+    return session.cluster().nodesOf(move.layer()).stream()
+        .filter(other -> !other.equals(from) && move.obstacle(other).isEmpty())
+        .findFirst();
   }
 }

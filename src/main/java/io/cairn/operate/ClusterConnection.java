@@ -69,6 +69,12 @@ public final class ClusterConnection {
     /** All nodes have answered or timed out. */
     default void answered() {}
 
+    /**
+     * Throws an exception if the plan may not run; nothing has been changed for it yet. The
+     * rollback of a plan, and the maintenance mode that it needs, are admitted with it.
+     */
+    default void admit(Plan plan, Cluster cluster) {}
+
     /** A plan is about to run. */
     void begins(Plan plan);
 
@@ -140,6 +146,7 @@ public final class ClusterConnection {
 
   /** Runs the preparation of a plan, which stops nothing, however long it takes. */
   Runner.Report prepare(Plan plan) {
+    watcher.admit(plan, cluster);
     Plan before = holding(plan);
     return before.steps().isEmpty()
         ? new Runner.Report(List.of(), List.of())
@@ -162,6 +169,7 @@ public final class ClusterConnection {
 
   /** Runs a plan to its end, its first failure, or until stopped. */
   public Runner.Report run(Plan plan) {
+    watcher.admit(plan, cluster);
     return run(plan, watcher::isStopped);
   }
 
@@ -175,6 +183,7 @@ public final class ClusterConnection {
 
   /** Runs a plan without maintenance mode, to observe Pacemaker's reaction. */
   public Runner.Report runAsItIs(Plan plan) {
+    watcher.admit(plan, cluster);
     return runNow(plan, watcher::isStopped);
   }
 

@@ -73,6 +73,11 @@ public final class Snapshots {
         .toList();
   }
 
+  /** Whether snapshots can be taken of the layer. */
+  public boolean supports(Layer layer) {
+    return !(SnapshotTarget.of(layer, context) instanceof SnapshotTarget.Nothing);
+  }
+
   /** All snapshots in the cluster, each once. */
   public List<Snapshot> all() {
     return context.cluster().layers().values().stream()

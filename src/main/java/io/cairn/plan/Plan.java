@@ -122,6 +122,15 @@ public record Plan(List<Step> steps, Map<String, Set<String>> after) {
     return after.getOrDefault(stepId, Set.of());
   }
 
+  /** Whether both plans do the same. The steps' reasons may differ: they quote the survey. */
+  public boolean isSameAs(Plan other) {
+    return after.equals(other.after) && withoutReasons().equals(other.withoutReasons());
+  }
+
+  private List<Step> withoutReasons() {
+    return steps.stream().map(Step::withoutReason).toList();
+  }
+
   public boolean isEmpty() {
     return steps.isEmpty();
   }

@@ -5,12 +5,10 @@ import io.cairn.app.port.Result;
 import io.cairn.cluster.edit.FromEdit;
 import io.cairn.engine.Context;
 import io.cairn.engine.backup.BackupOperations;
-import io.cairn.engine.step.Step;
 import io.cairn.operate.Apply;
 import io.cairn.plan.Plan;
 import io.cairn.plan.Planner;
 import io.cairn.view.plan.PartialPlanText;
-import java.util.List;
 
 /** The end of an apply: its report, and the update of the nodes' copy of the cluster file. */
 public final class ApplyOutcomes {
@@ -75,7 +73,12 @@ public final class ApplyOutcomes {
 
   /** Updates the copy of the cluster file that goes into backups, to rebuild a lost cluster. */
   public static Result store(String text, Context surveyed, Session session) {
-    List<Step> keep = BackupOperations.keep(FromEdit.inlined(text, surveyed.cluster()), surveyed);
-    return Result.of(keep.isEmpty() || session.run(Plan.of(keep)));
+    Plan keep = storePlan(text, surveyed);
+    return Result.of(keep.isEmpty() || session.run(keep));
+  }
+
+  /** The steps of {@link #store}. */
+  public static Plan storePlan(String text, Context surveyed) {
+    return Plan.of(BackupOperations.keep(FromEdit.inlined(text, surveyed.cluster()), surveyed));
   }
 }

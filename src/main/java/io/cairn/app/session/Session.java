@@ -21,6 +21,7 @@ import io.cairn.run.Runner;
 import io.cairn.view.status.Status;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Open connections to the nodes of a cluster, for the duration of one use case. */
 public final class Session implements AutoCloseable {
@@ -127,6 +128,11 @@ public final class Session implements AutoCloseable {
   /** Shows the status from a fresh survey. */
   public void showStatus() {
     reporter().status(Status.of(connection.quickSurvey()));
+  }
+
+  /** Announces plans that will run without a question; see {@code Approver.expect}. */
+  public void expect(Supplier<List<Plan>> plans) {
+    invocation.frontend().approver().expect(plans);
   }
 
   /** Ends the command unless the plan has that approval. */

@@ -77,6 +77,12 @@ public record Step(
         union(provides, moreProvides));
   }
 
+  /** The same step with an empty {@code why}. */
+  public Step withoutReason() {
+    return new Step(
+        id, subject, node, mark, effect, intent, "", diff, guards, action, checks, needs, provides);
+  }
+
   private static Set<Condition> union(Set<Condition> one, Set<Condition> other) {
     Set<Condition> both = new TreeSet<>(one);
     both.addAll(other);
