@@ -11,8 +11,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Request;
 
 /** The secret that a client presents as a bearer token (RFC 6750, 2.1). */
 public final class AccessToken {
@@ -77,6 +80,14 @@ public final class AccessToken {
         && MessageDigest.isEqual(
             text.getBytes(StandardCharsets.UTF_8),
             authorization.substring(SCHEME.length()).getBytes(StandardCharsets.UTF_8));
+  }
+
+  boolean isIn(Request request) {
+    return isIn(Objects.requireNonNullElse(request.getHeaders().get(HttpHeader.AUTHORIZATION), ""));
+  }
+
+  public boolean isSameAs(AccessToken other) {
+    return text.equals(other.text);
   }
 
   String text() {

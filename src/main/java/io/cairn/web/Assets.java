@@ -22,6 +22,7 @@ final class Assets {
         "/page.css", resource("page.css", CSS),
         "/diagram.css", HttpAnswer.ok(CSS, DiagramStyle.CSS),
         "/page.js", resource("page.js", SCRIPT),
+        "/changes.js", resource("changes.js", SCRIPT),
         "/icon.svg", resource("icon.svg", "image/svg+xml"),
         "/htmx.js",
             resource("/META-INF/resources/webjars/htmx.org/2.0.10/dist/htmx.min.js", SCRIPT));

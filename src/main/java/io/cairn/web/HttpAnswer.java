@@ -15,6 +15,11 @@ record HttpAnswer(int status, String type, String body, Map<String, String> head
     return new HttpAnswer(200, type, body, Map.of());
   }
 
+  /** The answer to a request whose work continues in the background. */
+  static HttpAnswer accepted() {
+    return new HttpAnswer(202, "text/plain; charset=utf-8", "", Map.of());
+  }
+
   static HttpAnswer error(int status, String why) {
     return new HttpAnswer(status, "text/plain; charset=utf-8", why + "\n", Map.of());
   }

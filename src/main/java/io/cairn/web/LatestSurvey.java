@@ -1,6 +1,7 @@
 package io.cairn.web;
 
 import io.cairn.app.WatchCluster;
+import io.cairn.app.file.DrillReportFiles;
 import io.cairn.web.page.Page;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,8 +28,8 @@ public final class LatestSurvey {
     this.clock = clock;
   }
 
-  public void set(WatchCluster.Survey survey) {
-    page = Optional.of(new Page(survey, isLab));
+  public void set(WatchCluster.Survey survey, DrillReportFiles.Listing drills) {
+    page = Optional.of(new Page(survey, drills, isLab));
   }
 
   /** Empty until the first survey has ended. */

@@ -12,7 +12,10 @@ import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.Fields;
 
-/** The answer to each request: the access checks, and then a file, the page or the metrics. */
+/**
+ * The answer to each request: the access checks, and then a file, the page, the metrics or a
+ * change.
+ */
 final class Routes {
   /** The version of the format that {@code Metrics} writes. */
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
@@ -21,20 +24,29 @@ final class Routes {
   private final ListenAddress address;
   private final AccessToken token;
   private final LatestSurvey latest;
+  private final Optional<ChangeRoutes> changes;
 
-  Routes(ListenAddress address, AccessToken token, LatestSurvey latest) {
+  Routes(
+      ListenAddress address,
+      AccessToken token,
+      LatestSurvey latest,
+      Optional<ChangeRoutes> changes) {
+    this.changes = changes;
     this.address = address;
     this.token = token;
     this.latest = latest;
   }
 
   HttpAnswer answer(Request request) {
-    return refusal(request)
-        .or(() -> Optional.ofNullable(assets.get(request.getHttpURI().getPath())))
+    String path = request.getHttpURI().getPath();
+    return foreign(request)
+        .or(() -> changes.filter(routes -> routes.has(path)).map(routes -> routes.answer(request)))
+        .or(() -> notReading(request))
+        .or(() -> Optional.ofNullable(assets.get(path)))
         .orElseGet(() -> withToken(request));
   }
 
-  private Optional<HttpAnswer> refusal(Request request) {
+  private Optional<HttpAnswer> foreign(Request request) {
     HttpFields headers = request.getHeaders();
     String host = Objects.requireNonNullElse(headers.get(HttpHeader.HOST), "");
     // the port may differ, as behind 'ssh -L'
@@ -48,42 +60,52 @@ final class Routes {
       return Optional.of(
           HttpAnswer.error(HttpStatus.FORBIDDEN_403, "Requests from another origin are refused."));
     }
-    if (request.getLength() > 0 || headers.contains(HttpHeader.TRANSFER_ENCODING)) {
+    return Optional.empty();
+  }
+
+  private static Optional<HttpAnswer> notReading(Request request) {
+    if (request.getLength() > 0 || request.getHeaders().contains(HttpHeader.TRANSFER_ENCODING)) {
       return Optional.of(
-          HttpAnswer.error(HttpStatus.PAYLOAD_TOO_LARGE_413, "A request may not have a body.")
+          HttpAnswer.error(HttpStatus.PAYLOAD_TOO_LARGE_413, "This request may not have a body.")
               .with("Connection", "close"));
     }
     if (!Set.of("GET", "HEAD").contains(request.getMethod())) {
       return Optional.of(
-          HttpAnswer.error(HttpStatus.METHOD_NOT_ALLOWED_405, "This server is read-only.")
+          HttpAnswer.error(HttpStatus.METHOD_NOT_ALLOWED_405, "This address is read-only.")
               .with("Allow", "GET, HEAD"));
     }
     return Optional.empty();
   }
 
   private HttpAnswer withToken(Request request) {
-    if (!token.isIn(
-        Objects.requireNonNullElse(request.getHeaders().get(HttpHeader.AUTHORIZATION), ""))) {
+    boolean mayChange = changes.filter(routes -> routes.token().isIn(request)).isPresent();
+    if (!mayChange && !token.isIn(request)) {
       return HttpAnswer.error(
               HttpStatus.UNAUTHORIZED_401,
               "The token is missing or wrong. Open the link that 'cairn serve' printed.")
           .with("WWW-Authenticate", "Bearer");
     }
     return switch (request.getHttpURI().getPath()) {
-      case "/live" -> live(request);
+      case "/live" -> live(request, mayChange);
+      // so that the token for changes never ends up in the configuration of Prometheus
       case "/metrics" ->
-          latest
-              .metrics()
-              .map(text -> HttpAnswer.ok(PROMETHEUS, text))
-              .orElseGet(
-                  () ->
-                      HttpAnswer.error(
-                          HttpStatus.SERVICE_UNAVAILABLE_503, "There is no recent survey."));
+          mayChange
+              ? HttpAnswer.error(HttpStatus.FORBIDDEN_403, "The metrics need the read-only token.")
+              : metrics();
       default -> HttpAnswer.error(HttpStatus.NOT_FOUND_404, "There is no such page.");
     };
   }
 
-  private HttpAnswer live(Request request) {
+  private HttpAnswer metrics() {
+    return latest
+        .metrics()
+        .map(text -> HttpAnswer.ok(PROMETHEUS, text))
+        .orElseGet(
+            () ->
+                HttpAnswer.error(HttpStatus.SERVICE_UNAVAILABLE_503, "There is no recent survey."));
+  }
+
+  private HttpAnswer live(Request request, boolean mayChange) {
     Fields query;
     try {
       query = Request.extractQueryParameters(request);
@@ -94,12 +116,14 @@ final class Routes {
         new Page.Viewer(
             Objects.requireNonNullElse(query.getValue("layer"), ""),
             Objects.requireNonNullElse(query.getValue("fail"), ""),
-            Set.copyOf(query.getValuesOrEmpty("have")));
+            Set.copyOf(query.getValuesOrEmpty("have")),
+            mayChange);
+    String change = changes.map(routes -> routes.progress(viewer)).orElse("");
     return latest
         .page()
         .map(
             page ->
-                HttpAnswer.ok(HttpAnswer.HTML, page.changes(viewer))
+                HttpAnswer.ok(HttpAnswer.HTML, page.changes(viewer) + change)
                     .with("Cairn-Surveyed", page.time().toEpochMilli())
                     .with("Cairn-Now", latest.now().toEpochMilli())
                     .with("Cairn-Lifetime", latest.lifetime().toMillis()))

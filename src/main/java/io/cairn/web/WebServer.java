@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
@@ -49,22 +50,22 @@ public final class WebServer implements AutoCloseable {
   private final Server server = new Server(new QueuedThreadPool(THREADS, 2));
   private final ServerConnector connector;
   private final ListenAddress address;
-  private final AccessToken token;
 
   /**
    * Starts to listen.
    *
+   * @param changes empty for a read-only server
    * @param bugs receives each exception that a request causes; the client learns no details
    */
   public WebServer(
       ListenAddress address,
       AccessToken token,
       LatestSurvey latest,
+      Optional<ChangeRoutes> changes,
       Consumer<RuntimeException> bugs) {
     this.address = address;
-    this.token = token;
     this.connector = connector(server, address);
-    Routes routes = new Routes(address, token, latest);
+    Routes routes = new Routes(address, token, latest, changes);
     server.addConnector(connector);
     server.addBean(new NetworkConnectionLimit(CONNECTIONS, server));
     server.setHandler(
@@ -156,7 +157,7 @@ public final class WebServer implements AutoCloseable {
   }
 
   /** The URL with the token in its fragment, which a browser sends to no server or proxy. */
-  public String link() {
+  public String link(AccessToken token) {
     return url() + "#token=" + token.text();
   }
 

@@ -3,6 +3,7 @@
 'use strict';
 
 const element = (id) => document.getElementById(id);
+const authorization = () => `Bearer ${sessionStorage.getItem('token') ?? ''}`;
 const selection = { layer: '', fail: '' };
 const expanded = new Set();
 
@@ -61,7 +62,7 @@ function refresh() {
 }
 
 document.addEventListener('htmx:configRequest', ({ detail }) => {
-  detail.headers.Authorization = `Bearer ${sessionStorage.getItem('token') ?? ''}`;
+  detail.headers.Authorization = authorization();
   Object.assign(detail.parameters, selection);
 });
 

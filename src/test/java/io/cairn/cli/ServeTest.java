@@ -99,13 +99,27 @@ class ServeTest {
   @CsvSource({
     "--interval, 0, the pause is from 1",
     "--listen, nonsense, expected an IP address",
-    "--tls-key, key.pem, TLS needs both"
+    "--tls-key, key.pem, TLS needs both",
+    "--change-token-file, token, belongs to --allow-changes"
   })
   void refusesWrongOptions(String option, String value, String words, @TempDir Path folder)
       throws IOException {
     Desk.Said said = new Desk(folder).cairn("serve", option, value);
     assertThat(said.exit()).isEqualTo(1);
     assertThat(said.err()).contains(words);
+  }
+
+  @Test
+  void changesNeedATokenOfTheirOwn(@TempDir Path folder) throws IOException {
+    Desk desk = new Desk(folder);
+    String token = folder.resolve("token").toString();
+    assertThat(desk.cairn("serve", "--allow-changes", "--token-file", token).err())
+        .contains("is read-only");
+    assertThat(
+            desk.cairn(
+                    "serve", "--allow-changes", "--token-file", token, "--change-token-file", token)
+                .err())
+        .contains("have the same token");
   }
 
   private record Viewer(HttpClient client, String url, Path token) {

@@ -3,10 +3,13 @@ package io.cairn.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.app.ManageAlerts;
+import io.cairn.app.file.DrillReportFiles;
 import io.cairn.cli.PlanCasesTest;
 import io.cairn.engine.ClusterEvent;
+import io.cairn.graph.ClusterName;
 import io.cairn.graph.NodeName;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -47,14 +50,14 @@ class BrowserTest {
   }
 
   private Chromium open(Served served) {
-    return open(served.server.link(), 1440, 1000, "light");
+    return open(served.link(), 1440, 1000, "light");
   }
 
   @Test
   void aFailureAppearsOnTheOpenPage() throws IOException {
     try (Served served = new Served()) {
       served.show("automatic/witness");
-      Chromium browser = open(served.server.link(), 1440, 1200, "dark");
+      Chromium browser = open(served.link(), 1440, 1200, "dark");
       browser.awaitText("ha: healthy");
       browser.screenshot("healthy");
       assertThat(browser.eval("location.href")).isEqualTo(served.server.url());
@@ -139,7 +142,7 @@ class BrowserTest {
   void theCommandsOfThePlanStayOpenWhenThePlanChanges() throws IOException {
     try (Served served = new Served()) {
       served.show("erp/container-stopped");
-      Chromium browser = open(served.server.link(), 1440, 1700, "dark");
+      Chromium browser = open(served.link(), 1440, 1700, "dark");
       browser.awaitText("would run");
       browser.eval("document.getElementById('show-commands').click()");
       browser.awaitText("$ systemctl");
@@ -172,7 +175,7 @@ class BrowserTest {
   void theLatestEventComesFirstAndStaysText() throws IOException {
     try (Served served = new Served()) {
       served.show("erp/applied");
-      Chromium browser = open(served.server.link(), 1440, 1500, "light");
+      Chromium browser = open(served.link(), 1440, 1500, "light");
       browser.awaitText("cases: healthy");
       assertThat(browser.text()).doesNotContain("cairn events");
 
@@ -193,6 +196,37 @@ class BrowserTest {
               MARKUP,
               "2026-12-01 12:01:00 UTC, reported by node1",
               "r0 was moved");
+      assertThat(browser.errors()).isEmpty();
+    }
+  }
+
+  @Test
+  void theDrillReportsOfTheClusterAreShownAsText(@TempDir Path folder) throws IOException {
+    String report = Files.readString(Path.of("src/test/resources/golden/view/drill.json"));
+    Files.writeString(
+        folder.resolve("2026-Q1.json"), report.replace("data ended on db2.", "<img src=x>"));
+    Files.writeString(
+        folder.resolve("older.json"),
+        report.replace("2026-", "2025-").replace("\"lab\": true,", ""));
+    Files.writeString(folder.resolve("other.json"), report.replace("database", "other"));
+    Files.writeString(folder.resolve("cut.json"), report.substring(0, 300));
+    Files.writeString(folder.resolve("empty.json"), "");
+    try (Served served = new Served()) {
+      served.setDrills(new DrillReportFiles(folder).list(new ClusterName("database")));
+      served.show("automatic/witness");
+      Chromium browser = open(served.link(), 1440, 1700, "light");
+      browser.awaitText("2026-Q1.json");
+      browser.eval("document.querySelector('#drills summary').click()");
+      browser.awaitText("<img src=x>");
+      browser.screenshot("drills");
+      assertThat(browser.text())
+          .containsSubsequence(
+              "2026-Q1.json lab 2026-03-01 08:35 UTC",
+              "1 of 2 drills failed",
+              "the active node loses power",
+              "data: downtime 33 s; 2 records acknowledged, none lost",
+              "older.json lab or servers")
+          .doesNotContain("other.json", "cut.json", "empty.json");
       assertThat(browser.errors()).isEmpty();
     }
   }
@@ -237,7 +271,7 @@ class BrowserTest {
   void thePageFitsTheScreen(String name, int width, int height, String scheme) throws IOException {
     try (Served served = new Served()) {
       served.show(name);
-      Chromium browser = open(served.server.link(), width, height, scheme);
+      Chromium browser = open(served.link(), width, height, scheme);
       browser.awaitText("Pending steps");
       browser.screenshot(name.replace('/', '-'));
       assertThat(browser.eval("document.documentElement.scrollWidth"))

@@ -145,6 +145,16 @@ final class Chromium implements AutoCloseable {
     }
   }
 
+  /** Presses Enter with its character, without which it activates no button. */
+  void pressEnter() {
+    call(
+        "Input.dispatchKeyEvent",
+        Map.of("type", "keyDown", "key", "Enter", "windowsVirtualKeyCode", 13, "text", "\r"));
+    call(
+        "Input.dispatchKeyEvent",
+        Map.of("type", "keyUp", "key", "Enter", "windowsVirtualKeyCode", 13));
+  }
+
   /** Script errors, violations of the content security policy, and failed requests. */
   List<String> errors() {
     return List.copyOf(errors);

@@ -27,12 +27,12 @@ class PageTest {
   void showsTheVerdictAndTheFindingsOfStatus(Path name) throws IOException {
     Context context = PlanCasesTest.context(Served.CASES.resolve(name));
     Status status = Status.of(context);
-    Page page = new Page(Served.survey(context, Instant.EPOCH), false);
+    Page page = new Page(Served.survey(context, Instant.EPOCH), Served.NO_DRILLS, false);
     for (LayerName layer : context.cluster().layers().keySet()) {
-      assertThat(page.changes(new Page.Viewer(layer.text(), "", Set.of())))
+      assertThat(page.changes(new Page.Viewer(layer.text(), "", Set.of(), false)))
           .contains("href=\"#layer=" + layer + "\"", "<h2>" + layer + " <small>");
     }
-    String html = page.changes(new Page.Viewer("", "", Set.of()));
+    String html = page.changes(new Page.Viewer("", "", Set.of(), true));
     assertThat(html.contains("<em>healthy</em>")).isEqualTo(Verdict.of(status).isHealthy());
     assertThat(status.findings())
         .allSatisfy(finding -> assertThat(html).contains(">" + finding.code() + "<"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.app.ManageAlerts;
 import io.cairn.app.WatchCluster;
+import io.cairn.app.file.DrillReportFiles;
 import io.cairn.cli.PlanCasesTest;
 import io.cairn.engine.Context;
 import java.io.IOException;
@@ -24,19 +25,27 @@ public final class Served implements AutoCloseable {
   static final Path CASES = Path.of("src/test/resources/cases/plan");
   static final Instant START = Instant.parse("2026-12-01T12:00:00Z");
 
+  static final DrillReportFiles.Listing NO_DRILLS =
+      new DrillReportFiles.Listing(Path.of("/etc/cairn"), true, List.of());
+
   final AccessToken token = AccessToken.random();
   private final AtomicReference<Instant> now = new AtomicReference<>(START);
   private final LatestSurvey latest =
       new LatestSurvey(Duration.ofSeconds(5), false, () -> Objects.requireNonNull(now.get()));
   private final List<RuntimeException> bugs = new CopyOnWriteArrayList<>();
   final WebServer server;
+  private DrillReportFiles.Listing drills = NO_DRILLS;
 
   Served() {
     this(ListenAddress.plain("127.0.0.1:0"));
   }
 
   Served(ListenAddress address) {
-    server = new WebServer(address, token, latest, bugs::add);
+    this(address, Optional.empty());
+  }
+
+  Served(ListenAddress address, Optional<ChangeRoutes> changes) {
+    server = new WebServer(address, token, latest, changes, bugs::add);
   }
 
   static WatchCluster.Survey survey(Context context, Instant time) {
@@ -48,13 +57,23 @@ public final class Served implements AutoCloseable {
   }
 
   void show(Context context) {
-    latest.set(survey(context, latest.now()));
+    latest.set(survey(context, latest.now()), drills);
   }
 
   void show(String name, ManageAlerts.Timeline timeline) throws IOException {
     Context context = PlanCasesTest.context(CASES.resolve(name));
     latest.set(
-        new WatchCluster.Survey(context, latest.now(), Optional.of(timeline), Optional.empty()));
+        new WatchCluster.Survey(context, latest.now(), Optional.of(timeline), Optional.empty()),
+        drills);
+  }
+
+  /** Takes effect with the next survey. */
+  void setDrills(DrillReportFiles.Listing listing) {
+    drills = listing;
+  }
+
+  String link() {
+    return server.link(token);
   }
 
   void pass(Duration time) {

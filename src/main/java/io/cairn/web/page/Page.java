@@ -1,8 +1,9 @@
 package io.cairn.web.page;
 
 import io.cairn.app.WatchCluster;
+import io.cairn.app.change.ChangeChoices;
+import io.cairn.app.file.DrillReportFiles;
 import io.cairn.engine.Context;
-import io.cairn.graph.Sha256;
 import io.cairn.plan.Selection;
 import io.cairn.view.explain.Risks;
 import io.cairn.view.status.LiveState;
@@ -27,10 +28,8 @@ public final class Page {
   /** Beyond this, the diagram is too wide to read, and the list of failures too long. */
   static final int MOST_NODES = 16;
 
-  /** Hexadecimal digits: enough to tell versions of a region apart. */
-  private static final int DIGEST_LENGTH = 16;
-
   private final WatchCluster.Survey survey;
+  private final DrillReportFiles.Listing drills;
   private final boolean isLab;
   private final Templates templates = new Templates();
   private final Map<String, Region> regions = new HashMap<>();
@@ -38,7 +37,8 @@ public final class Page {
   private @Nullable Risks risks;
   private @Nullable String metrics;
 
-  public Page(WatchCluster.Survey survey, boolean isLab) {
+  public Page(WatchCluster.Survey survey, DrillReportFiles.Listing drills, boolean isLab) {
+    this.drills = drills;
     this.survey = survey;
     this.isLab = isLab;
   }
@@ -49,14 +49,13 @@ public final class Page {
    * @param layer the name of the layer to explain; any other text selects none
    * @param fault the id of the failure to assume, likewise
    * @param digests those of the regions that it shows already
+   * @param mayChange whether its token allows changes
    */
-  public record Viewer(String layer, String fault, Set<String> digests) {
+  public record Viewer(String layer, String fault, Set<String> digests, boolean mayChange) {
     public Viewer {
       digests = Set.copyOf(digests);
     }
   }
-
-  private record Region(String id, String digest, String html) {}
 
   /** When the nodes were asked. */
   public Instant time() {
@@ -92,11 +91,23 @@ public final class Page {
                 "",
                 () -> survey.timeline().map(EventsPanel::of).orElse(EventsPanel.NONE)),
             region("plan", "", () -> PlanPanel.of(state.differences(), context)),
+            region("drills", "", () -> DrillsPanel.of(drills)),
+            actions(viewer.mayChange()),
             whatIf(viewer.fault()),
             explanation(viewer.layer()))
         .filter(region -> !viewer.digests().contains(region.digest()))
         .map(region -> templates.render("region", region))
         .collect(Collectors.joining());
+  }
+
+  private Region actions(boolean mayChange) {
+    return region(
+        "actions",
+        String.valueOf(mayChange),
+        () ->
+            Map.of(
+                "choices",
+                mayChange ? ChangeChoices.of(survey.context(), live().status().layers()) : false));
   }
 
   private Region explanation(String name) {
@@ -141,10 +152,6 @@ public final class Page {
   /** The variant is never a viewer's own text, which could fill the cache. */
   private Region region(String id, String variant, Supplier<Object> content) {
     return regions.computeIfAbsent(
-        id + " " + variant,
-        _ -> {
-          String html = templates.render(id, content.get());
-          return new Region(id, Sha256.hex(id + html).substring(0, DIGEST_LENGTH), html);
-        });
+        id + " " + variant, _ -> Region.of(id, content.get(), templates));
   }
 }

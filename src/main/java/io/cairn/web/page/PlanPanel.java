@@ -20,29 +20,33 @@ import java.util.List;
  */
 record PlanPanel(boolean isRefused, List<Row> steps, String commands) {
   /** The commands of a larger plan are megabytes, which each survey would render again. */
-  private static final int MOST_STEPS = 1000;
+  static final int MOST_STEPS = 1000;
 
-  private static final Screen SCREEN = Screen.plain(120);
+  static final Screen SCREEN = Screen.plain(120);
 
   /** The same step on several nodes. */
   record Row(
       String sign,
       String mark,
       boolean isDisruptive,
+      boolean isDestructive,
       String layer,
       String nodes,
       String intent,
-      String why) {
+      String why,
+      String diff) {
     static Row of(StepFold fold) {
       Step step = fold.first();
       return new Row(
           step.mark().sign(),
           Json.word(step.mark()),
           step.effect() == Effect.DISRUPTIVE,
+          step.effect() == Effect.DESTRUCTIVE,
           step.subject() instanceof Subject.OfLayer(var layer) ? layer.text() : "",
           fold.nodes(),
           Prose.clause(step.intent()),
-          fold.why());
+          fold.why(),
+          String.join("\n", step.diff()));
     }
   }
 
