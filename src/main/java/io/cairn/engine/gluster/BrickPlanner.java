@@ -104,6 +104,8 @@ record BrickPlanner(Layer.GlusterVolume layer, Context context, NodeName told, V
             "Use %s instead of %s".formatted(change.by(), change.old()),
             "as declared; the new brick is healed from its replicas")
         .mark(PlanSymbol.CHANGE)
+        // writes that only an unreachable old brick has leave the volume
+        .effect(Effect.DESTRUCTIVE)
         .guard(hasNothingAlone(change.old()))
         .guard(hasConnectedReplica(change.old()))
         .runs(
