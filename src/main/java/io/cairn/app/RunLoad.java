@@ -105,7 +105,8 @@ public record RunLoad(
             .or(
                 () ->
                     context.activeOn(on).stream()
-                        .flatMap(node -> all.node(node).addresses().reversed().stream())
+                        .map(all::node)
+                        .flatMap(node -> node.ssh().address().or(node::address).stream())
                         .findFirst());
     return port.flatMap(
         number ->

@@ -60,6 +60,12 @@ public record ClusterFile(Cluster cluster, Positions positions, List<Problem> wa
                 : fence);
   }
 
+  private static Node withNics(Node node, Map<NodeName, ProvisionedNode> made) {
+    return Optional.ofNullable(made.get(node.name()))
+        .map(instance -> node.withNics(instance.nics()))
+        .orElse(node);
+  }
+
   /** Parses a text, given the nodes that a provider has already created. */
   public static ParseResult parse(
       String fileName, FileText file, Map<NodeName, ProvisionedNode> made) {
@@ -85,7 +91,9 @@ public record ClusterFile(Cluster cluster, Positions positions, List<Problem> wa
     }
     return new ParseResult.Parsed(
         new ClusterFile(
-            new GraphBuilder(draft.get()).build().withNodes(node -> fenced(node, made)),
+            new GraphBuilder(draft.get())
+                .build()
+                .withNodes(node -> withNics(fenced(node, made), made)),
             Positions.of(draft.get().file(), problems),
             problems.all()));
   }

@@ -46,6 +46,9 @@ public enum Code implements MessageCode {
   BACKUP_NO_SNAPSHOT_SPACE("BACKUP-09", "No space for the snapshots of backups"),
   BACKUP_SEVERAL_RESOURCES("BACKUP-10", "Backups of a service are from different points in time"),
 
+  CLOUD_FOREIGN_NETWORK("CLOUD-01", "Network was not created by Cairn"),
+  CLOUD_UNDECLARED_PORT("CLOUD-02", "Port is not in the cluster file"),
+
   DISK_NOT_FOUND("DISK-01", "Disk not found"),
   DISK_NOT_BLANK("DISK-02", "Disk is not blank"),
   DISK_TOO_SMALL("DISK-03", "Partitions larger than the disk"),

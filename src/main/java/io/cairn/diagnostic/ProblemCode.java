@@ -161,6 +161,8 @@ public enum ProblemCode implements MessageCode {
   BACKUP_BESIDE_DATA("FILE-104", WARNING, "Backup repository inside the cluster"),
   VM_DISKS_BACKUP("FILE-167", WARNING, "Disks of a virtual machine are backed up separately"),
   UEFI_INSTALLER("FILE-168", WARNING, "Nothing checks that a UEFI guest boots from its disk"),
+  NOT_IN_CLOUD("FILE-175", WARNING, "The provider does not create this network"),
+  KERNEL_NIC_NAME("FILE-176", WARNING, "The kernel may give this name to another NIC"),
   NOT_ROOT("FILE-79", NOTE, "SSH user is not root"),
   BMC_ON_LINK("FILE-88", NOTE, "Fencing depends on the nodes' only network"),
   ONE_FENCE_DEVICE(

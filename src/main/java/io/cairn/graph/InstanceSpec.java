@@ -1,9 +1,11 @@
 package io.cairn.graph;
 
 import io.cairn.graph.net.IpAddress;
+import io.cairn.graph.net.Subnet;
 import io.cairn.graph.unit.Size;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
@@ -13,11 +15,29 @@ import java.util.SequencedMap;
  * @param disks the sizes of its data disks, by name
  * @param flavor its flavor, if it differs from the provider's default
  * @param address the address that the file declares for it; otherwise the cloud chooses one
+ * @param addresses those of its ports, the primary network's first; placeholders until it exists
+ * @param nics its attached NICs in secondary networks
  */
 public record InstanceSpec(
-    SequencedMap<String, Size> disks, Optional<String> flavor, Optional<IpAddress> address) {
+    SequencedMap<String, Size> disks,
+    Optional<String> flavor,
+    Optional<IpAddress> address,
+    List<IpAddress> addresses,
+    List<InstanceNic> nics) {
   public InstanceSpec {
     disks = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(disks));
+    addresses = List.copyOf(addresses);
+    nics = List.copyOf(nics);
+  }
+
+  /** A copy with the NICs that the cloud reports. */
+  public InstanceSpec withNics(List<InstanceNic> attached) {
+    return new InstanceSpec(disks, flavor, address, addresses, attached);
+  }
+
+  /** The attached NIC in that secondary network. */
+  public Optional<InstanceNic> nicIn(Subnet subnet) {
+    return nics.stream().filter(nic -> subnet.contains(nic.address())).findFirst();
   }
 
   /** The path of a data disk in the cluster file; the actual path on the node differs. */

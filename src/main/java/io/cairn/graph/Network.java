@@ -92,14 +92,11 @@ public record Network(
     return bridge.orElseGet(() -> linkOn(node));
   }
 
-  /**
-   * The node's own address in this network: its SSH address or its replication address, whichever
-   * is in it.
-   */
+  /** The first of the node's {@link Node#addresses} that is in this network. */
   public Optional<IpAddress> addressOf(Node node) {
-    return node.address()
+    return node.addresses().stream()
         .filter(subnet::contains)
-        .or(() -> node.ssh().address().filter(subnet::contains))
+        .findFirst()
         .filter(_ -> isOn(node.name()));
   }
 }

@@ -32,8 +32,16 @@ public record Node(
     return new Node(name, ssh, address, fencing.map(change), machine);
   }
 
-  /** All declared addresses of the node. */
+  /** A copy whose instance has these NICs in secondary networks. */
+  public Node withNics(List<InstanceNic> nics) {
+    return new Node(name, ssh, address, fencing, machine.map(spec -> spec.withNics(nics)));
+  }
+
+  /** The replication address, the SSH address, and those of an instance's ports. */
   public List<IpAddress> addresses() {
-    return Stream.concat(address.stream(), ssh.address().stream()).distinct().toList();
+    Stream<IpAddress> ports = machine.stream().flatMap(spec -> spec.addresses().stream());
+    return Stream.concat(Stream.concat(address.stream(), ssh.address().stream()), ports)
+        .distinct()
+        .toList();
   }
 }

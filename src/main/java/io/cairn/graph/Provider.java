@@ -21,7 +21,8 @@ public sealed interface Provider {
    * @param flavor the default flavor
    * @param external the external network for public IPs; empty if the private addresses are
    *     reachable
-   * @param subnet the private subnet
+   * @param subnet the subnet of the primary network, in which the instances boot
+   * @param secondary the other declared networks that the cloud can create
    * @param dns the name servers that its DHCP hands out; empty for those of the cloud
    * @param fence the cloud user for fencing
    * @param key the SSH public key file to authorize; one of the user's own if omitted
@@ -32,6 +33,7 @@ public sealed interface Provider {
       String flavor,
       Optional<String> external,
       Subnet subnet,
+      List<NetworkName> secondary,
       List<IpAddress> dns,
       Optional<String> key,
       Optional<String> fence,
@@ -39,6 +41,7 @@ public sealed interface Provider {
       boolean verifiesHostKeys)
       implements Provider {
     public OpenStack {
+      secondary = List.copyOf(secondary);
       dns = List.copyOf(dns);
     }
   }

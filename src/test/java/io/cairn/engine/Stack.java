@@ -23,6 +23,7 @@ import io.cairn.graph.DevicePath;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.ProvisionedNode;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Reply;
 import java.nio.charset.StandardCharsets;
@@ -67,17 +68,22 @@ public final class Stack {
         """
             + layers.indent(2)
             + "failover: manual\n";
-    return file(text, local);
+    return file(text, Map.of(), local);
   }
 
   /** The cluster that this file describes. */
   public static Stack file(String text) {
-    return file(text, LocalFiles.NONE);
+    return file(text, Map.of());
   }
 
-  private static Stack file(String text, LocalFiles local) {
+  /** The same, once the provider has created these instances. */
+  public static Stack file(String text, Map<NodeName, ProvisionedNode> made) {
+    return file(text, made, LocalFiles.NONE);
+  }
+
+  private static Stack file(String text, Map<NodeName, ProvisionedNode> made, LocalFiles local) {
     return switch (ClusterFile.parse(
-        "test.yaml", new FileText(text, StandardCharsets.UTF_8), Map.of(), local)) {
+        "test.yaml", new FileText(text, StandardCharsets.UTF_8), made, local)) {
       case ParseResult.Parsed(var file) -> new Stack(file.cluster());
       case ParseResult.Rejected(var problems) ->
           throw new IllegalArgumentException(problems.toString());

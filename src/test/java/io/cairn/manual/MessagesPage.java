@@ -54,6 +54,7 @@ final class MessagesPage {
       Map.ofEntries(
           Map.entry("ADDRESS", "floating IPs"),
           Map.entry("ADOPT", "health check of a cluster that Cairn did not build"),
+          Map.entry("CLOUD", "OpenStack resources"),
           Map.entry("DISK", "disks and partitions"),
           Map.entry("DRBD", "replication"),
           Map.entry("FS", "file systems"),

@@ -94,7 +94,7 @@ public final class CloudInstances {
   /**
    * Shows the pending changes in the cloud.
    *
-   * @return whether all instances exist, so that the nodes can be planned too
+   * @return whether all instances exist and have their ports, so that the nodes can be planned too
    */
   public boolean show(boolean commands) {
     List<OpenStackCloud.Task> tasks = cloud.missing();
@@ -112,8 +112,22 @@ public final class CloudInstances {
                   + " follows once the instances exist.");
       return false;
     }
+    if (cloud.lacksPorts()) {
+      frontend.reporter().say("\nThe plan for the nodes follows once their ports are attached.");
+      return false;
+    }
     source.setProvisioned(all());
     return true;
+  }
+
+  /** Reports the warnings about the existing resources. */
+  public void check() {
+    frontend.reporter().findings(cloud.findings());
+  }
+
+  private CloudInstances again() {
+    frontend.reporter().progress("querying the cloud ...");
+    return new CloudInstances(source, frontend, cluster, cloud.again());
   }
 
   private void showOutside() {
@@ -131,9 +145,9 @@ public final class CloudInstances {
         .toList();
   }
 
-  /** Whether an instance must be created before the nodes can be planned. */
+  /** Whether an instance or a port must be added before the nodes can be planned. */
   public boolean isIncomplete() {
-    if (cloud.absent().isEmpty()) {
+    if (cloud.absent().isEmpty() && !cloud.lacksPorts()) {
       source.setProvisioned(all());
       return false;
     }
@@ -170,6 +184,7 @@ public final class CloudInstances {
       approved.run();
       source.setProvisioned(all());
       greet(source.provisioned());
+      check();
       return;
     }
     show(false);
@@ -182,10 +197,15 @@ public final class CloudInstances {
     approved.run();
     new PendingFirstLogins(cluster).add(cloud.absent());
     cloud.make(new Recorder(source.journal(), frontend.reporter()));
-    CloudInstances after = of(source, frontend).orElseThrow();
-    source.setProvisioned(after.all());
+    CloudInstances after = again();
     after.showOutside();
-    after.greet(source.provisioned());
+    after.greet(after.all());
+    if (after.cloud.lacksPorts()) {
+      after.cloud.attachPorts(new Recorder(source.journal(), frontend.reporter()));
+      after = again();
+    }
+    source.setProvisioned(after.all());
+    after.check();
     if (cloud.enlarges()) {
       source.provisioned().forEach(this::awaitDisks);
     }

@@ -3,11 +3,13 @@ package io.cairn.app.cloud;
 import static io.cairn.shell.Jackson.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.app.port.Reporter;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DevicePath;
 import io.cairn.graph.Fence;
+import io.cairn.graph.InstanceNic;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.ProvisionedNode;
 import io.cairn.graph.net.IpAddress;
@@ -15,7 +17,9 @@ import io.cairn.provider.lab.LabPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -42,6 +46,8 @@ final class CloudInventoryCache {
           ObjectNode disks = each.putObject("disks");
           machine.disks().forEach((name, path) -> disks.put(name, path.text()));
           machine.fence().ifPresent(fence -> keep(fence, each.putObject("fence")));
+          ArrayNode nics = each.putArray("nics");
+          machine.nics().forEach(nic -> keep(nic, nics.addObject()));
         });
     try {
       Files.createDirectories(file.getParent());
@@ -49,6 +55,19 @@ final class CloudInventoryCache {
     } catch (IOException e) {
       reporter.warn(file + " cannot be written: " + e.getMessage());
     }
+  }
+
+  private static void keep(InstanceNic nic, ObjectNode into) {
+    into.put("address", nic.address().toString()).put("mac", nic.mac()).put("mtu", nic.mtu());
+  }
+
+  private static List<InstanceNic> nics(JsonNode kept) {
+    List<InstanceNic> nics = new ArrayList<>();
+    for (JsonNode nic : kept) {
+      IpAddress address = IpAddress.parse(nic.path("address").asText()).orElseThrow();
+      nics.add(new InstanceNic(address, nic.path("mac").asText(), nic.path("mtu").asInt()));
+    }
+    return nics;
   }
 
   private static void keep(Fence fence, ObjectNode into) {
@@ -90,7 +109,8 @@ final class CloudInventoryCache {
                 each.getValue().path("login").asText(),
                 IpAddress.parse(each.getValue().path("address").asText()).orElseThrow(),
                 disks,
-                Optional.of(each.getValue().path("fence")).flatMap(CloudInventoryCache::fence)));
+                Optional.of(each.getValue().path("fence")).flatMap(CloudInventoryCache::fence),
+                nics(each.getValue().path("nics"))));
       }
       return made.isEmpty() ? Optional.empty() : Optional.of(made);
     } catch (IOException _) {

@@ -67,6 +67,7 @@ public final class PlanCommand implements Callable<Integer> {
           "there is something to do in the cloud, which no saved plan holds: 'cairn apply' does"
               + " that first. Nothing was saved.");
     }
+    cloud.ifPresent(CloudInstances::check);
     if (json) {
       if (cloud.filter(CloudInstances::isIncomplete).isPresent()) {
         System.out.print(PlanJson.of(invocation.source().parse().cluster(), tasks));

@@ -77,16 +77,21 @@ public record Draft(
         .findFirst();
   }
 
-  /** The node's addresses: its replication address, then its SSH address. */
+  /** The node's {@link #ownAddresses}, then those of an instance's other ports. */
   public List<IpAddress> addresses(String node) {
     Optional<Value.Fields> fields = Optional.ofNullable(nodes.get(node));
-    Optional<IpAddress> own = fields.flatMap(f -> f.word("address")).flatMap(Draft::address);
+    List<IpAddress> own = fields.map(Draft::ownAddresses).orElse(List.of());
+    Stream<IpAddress> ports =
+        fields.stream().flatMap(instance -> InstanceDefaults.portAddresses(instance).stream());
+    return Stream.concat(own.stream(), ports.filter(port -> !own.contains(port))).toList();
+  }
+
+  /** The node's replication address, then its SSH address. */
+  public static List<IpAddress> ownAddresses(Value.Fields node) {
+    Optional<IpAddress> own = node.word("address").flatMap(Draft::address);
     Optional<IpAddress> ssh =
-        fields
-            .flatMap(f -> f.word("ssh"))
-            .flatMap(word -> SshTarget.parse(word.text()))
-            .flatMap(SshTarget::address);
-    return List.of(own, ssh).stream().flatMap(Optional::stream).toList();
+        node.word("ssh").flatMap(word -> SshTarget.parse(word.text())).flatMap(SshTarget::address);
+    return Stream.concat(own.stream(), ssh.stream()).toList();
   }
 
   /** An address, which may have the prefix length of its network. */
@@ -151,7 +156,7 @@ public record Draft(
     return names;
   }
 
-  private static SequencedMap<String, Value.Fields> named(Value.Fields file, String part) {
+  static SequencedMap<String, Value.Fields> named(Value.Fields file, String part) {
     SequencedMap<String, Value.Fields> named = new LinkedHashMap<>();
     file.fields(part)
         .ifPresent(

@@ -71,8 +71,9 @@ public final class Grammar {
           Key.optional(
               "subnet",
               new Shape.Text(TextRule.SUBNET),
-              "the first of `networks`, else " + DefaultsResolver.CLOUD_SUBNET,
-              "The private subnet of the instances.",
+              "the first of `networks` that all instances have, else "
+                  + DefaultsResolver.CLOUD_SUBNET,
+              "The subnet of the primary network, in which the instances boot and have their default route.",
               "10.1.0.0/24"),
           Key.optional(
               "dns",

@@ -74,18 +74,19 @@ public final class GraphBuilder {
                 .file()
                 .fields("provider")
                 .flatMap(provider -> provider.fields("openstack"))
-                .map(GraphBuilder::openStack),
+                .map(this::openStack),
             draft.file().word("adopt").filter(word -> isTrue(word.text())).isPresent());
     return StackedResourceExpansion.expanded(plain, movingAddresses());
   }
 
-  private static Provider openStack(Value.Fields cloud) {
+  private Provider openStack(Value.Fields cloud) {
     return new Provider.OpenStack(
         text(cloud, "cloud"),
         text(cloud, "image"),
         text(cloud, "flavor"),
         cloud.word("external").map(Value.Word::text),
         Subnet.parse(text(cloud, "subnet")).orElseThrow(),
+        new InstanceNetworks(draft.file()).secondary().stream().map(NetworkName::new).toList(),
         cloud.words("dns").stream()
             .flatMap(words -> words.all().stream())
             .flatMap(word -> Draft.address(word).stream())
@@ -189,7 +190,9 @@ public final class GraphBuilder {
     return new InstanceSpec(
         sizes(node),
         node.word("flavor").map(Value.Word::text),
-        address(node, InstanceDefaults.DECLARED_ADDRESS));
+        address(node, InstanceDefaults.DECLARED_ADDRESS),
+        InstanceDefaults.portAddresses(node),
+        List.of());
   }
 
   /** The provider fills in the rest once the instance exists. */

@@ -4,31 +4,31 @@ import io.cairn.cluster.yaml.Value;
 import io.cairn.cluster.yaml.Value.Field;
 import io.cairn.cluster.yaml.Value.Fields;
 import io.cairn.cluster.yaml.Value.Word;
+import io.cairn.graph.InstanceNic;
 import io.cairn.graph.InstanceSpec;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.ProvisionedNode;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
-import java.math.BigInteger;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The defaults for nodes that a provider creates: SSH targets and disk paths. Until the instances
  * exist, they get addresses in file order, as lab VMs do.
  */
 public final class InstanceDefaults {
-  /** Clouds reserve the first few addresses for the gateway and DHCP. */
-  private static final int FIRST_HOST = 11;
-
   /** No key of the file: a copy of a node's own {@code address}, which tells it from a default. */
   static final String DECLARED_ADDRESS = "declared address";
+
+  /** No key of the file either: the addresses of an instance's ports, the primary one first. */
+  private static final String PORT_ADDRESSES = "port addresses";
 
   private final Fields file;
   private final Map<NodeName, ProvisionedNode> made;
@@ -41,6 +41,13 @@ public final class InstanceDefaults {
   /** Whether the provider creates that node. */
   public static boolean isMade(Fields node) {
     return !node.omits("disks") || !node.omits("flavor");
+  }
+
+  /** The addresses of an instance's ports, the primary one first; none for an existing server. */
+  public static List<IpAddress> portAddresses(Fields node) {
+    return FieldValues.texts(node, PORT_ADDRESSES).stream()
+        .flatMap(text -> IpAddress.parse(text).stream())
+        .toList();
   }
 
   Fields declared() {
@@ -66,14 +73,7 @@ public final class InstanceDefaults {
       all = DefaultsResolver.with(all, "user", new Word(cloud.at(), DefaultsResolver.CLOUD_USER));
     }
     if (cloud.omits("subnet")) {
-      String subnet =
-          file.fields("networks").stream()
-              .flatMap(networks -> networks.byKey().keySet().stream().map(networks::fields))
-              .flatMap(Optional::stream)
-              .flatMap(network -> network.word("subnet").stream())
-              .map(Word::text)
-              .findFirst()
-              .orElse(DefaultsResolver.CLOUD_SUBNET);
+      String subnet = new InstanceNetworks(file).defaultSubnet();
       all = DefaultsResolver.with(all, "subnet", new Word(cloud.at(), subnet));
     }
     return all;
@@ -85,24 +85,28 @@ public final class InstanceDefaults {
       return whole;
     }
     SequencedMap<String, Field> changed = new LinkedHashMap<>();
-    int host = FIRST_HOST;
+    InstanceNetworks networks = new InstanceNetworks(whole);
+    PlaceholderAddresses placeholders = new PlaceholderAddresses(networks.declaredAddresses());
+    List<String> secondary = networks.secondary();
     for (Map.Entry<String, Field> entry : nodes.get().byKey().entrySet()) {
       Fields node = (Fields) entry.getValue().value();
-      if (node.omits("ssh") && isMade(node) && NodeName.isValid(entry.getKey())) {
-        IpAddress next = address(within, host++);
-        Optional<ProvisionedNode> known =
-            Optional.ofNullable(made.get(new NodeName(entry.getKey())));
-        String login = known.map(ProvisionedNode::login).orElse(user + "@" + next);
-        String address = known.map(ProvisionedNode::address).orElse(next).toString();
-        node = DefaultsResolver.with(node, "ssh", new Word(node.at(), login));
-        node =
-            node.omits("address")
-                ? DefaultsResolver.with(node, "address", new Word(node.at(), address))
-                : node;
-        Optional<Value> declared = ((Fields) entry.getValue().value()).value("address");
-        if (declared.isPresent()) {
-          node = DefaultsResolver.with(node, DECLARED_ADDRESS, declared.get());
-        }
+      String name = entry.getKey();
+      if (isMade(node) && NodeName.isValid(name)) {
+        List<Subnet> subnets =
+            secondary.stream()
+                .filter(network -> networks.network(network).isOn(name))
+                .flatMap(network -> networks.subnet(network).stream())
+                .toList();
+        Optional<ProvisionedNode> known = Optional.ofNullable(made.get(new NodeName(name)));
+        List<IpAddress> ports =
+            known.isPresent()
+                ? addresses(known.get(), subnets)
+                : placeholders.of(
+                    node.word("address").flatMap(Draft::address).stream().toList(),
+                    within,
+                    subnets);
+        String login = known.map(ProvisionedNode::login).orElse(user + "@" + ports.getFirst());
+        node = instance(node, login, ports);
       }
       changed.put(entry.getKey(), new Field(entry.getValue().key(), node));
     }
@@ -112,17 +116,27 @@ public final class InstanceDefaults {
     return made.isEmpty() ? all : new DefaultsResolver(all).each("layers", this::onItsDisks);
   }
 
-  private static IpAddress address(Subnet within, int host) {
-    byte[] bytes = within.whole().address().value().getAddress();
-    byte[] sum = new BigInteger(1, bytes).add(BigInteger.valueOf(host)).toByteArray();
-    for (int i = 1; i <= Math.min(sum.length, bytes.length); i++) {
-      bytes[bytes.length - i] = sum[sum.length - i];
+  /** A network whose port is not attached yet gets no placeholder: the node would be given it. */
+  private static List<IpAddress> addresses(ProvisionedNode instance, List<Subnet> secondary) {
+    Stream<IpAddress> declared =
+        instance.nics().stream()
+            .map(InstanceNic::address)
+            .filter(address -> secondary.stream().anyMatch(subnet -> subnet.contains(address)));
+    return Stream.concat(Stream.of(instance.address()), declared).toList();
+  }
+
+  private static Fields instance(Fields declared, String login, List<IpAddress> ports) {
+    List<Word> words = ports.stream().map(ip -> new Word(declared.at(), ip.toString())).toList();
+    Fields node =
+        DefaultsResolver.with(declared, PORT_ADDRESSES, new Value.Words(declared.at(), words));
+    if (declared.value("address").isPresent()) {
+      node = DefaultsResolver.with(node, DECLARED_ADDRESS, declared.value("address").get());
     }
-    try {
-      return new IpAddress(InetAddress.getByAddress(bytes));
-    } catch (UnknownHostException e) {
-      throw new IllegalStateException("a valid address is no longer valid", e);
+    if (!declared.omits("ssh")) {
+      return node;
     }
+    node = DefaultsResolver.with(node, "ssh", new Word(node.at(), login));
+    return node.omits("address") ? DefaultsResolver.with(node, "address", words.getFirst()) : node;
   }
 
   /** Replaces a declared disk with its actual path on each node. */

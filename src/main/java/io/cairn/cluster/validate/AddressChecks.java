@@ -1,6 +1,7 @@
 package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.Draft;
+import io.cairn.cluster.grammar.InstanceDefaults;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.SourceSpan;
 import io.cairn.cluster.yaml.Value;
@@ -38,7 +39,12 @@ final class AddressChecks {
 
   private void node(String name, Value.Fields node) {
     node.word("ssh").ifPresent(word -> ssh(name, word));
-    node.word("address").ifPresent(word -> own(name, word));
+    node.word("address").ifPresent(word -> own(name, node, word));
+  }
+
+  /** The provider creates its primary network even if {@code networks} does not declare it. */
+  private static boolean isOfPrimaryPort(Value.Fields node, IpAddress address) {
+    return InstanceDefaults.portAddresses(node).indexOf(address) == 0;
   }
 
   /** A target with a port may be one of several nodes behind one address. */
@@ -52,7 +58,7 @@ final class AddressChecks {
         new Owner("node '" + name + "'", word.at()));
   }
 
-  private void own(String name, Value.Word word) {
+  private void own(String name, Value.Fields node, Value.Word word) {
     IpAddress address = Draft.address(word).orElseThrow();
     Optional<String> never = HostAddressRules.never(address);
     if (never.isPresent()) {
@@ -63,7 +69,9 @@ final class AddressChecks {
     if (network.isPresent()) {
       new HostAddressRules(problems)
           .in(draft.subnet(network.get()).orElseThrow(), address, network.get(), word);
-    } else if (everyNetworkIsKnown() && !draft.networks().isEmpty()) {
+    } else if (everyNetworkIsKnown()
+        && !draft.networks().isEmpty()
+        && !isOfPrimaryPort(node, address)) {
       problems.add(
           problems
               .at(ProblemCode.NO_NETWORK, word.at())

@@ -59,7 +59,7 @@ final class NetworkChecks {
     }
     earlier.forEach(
         (other, with) -> {
-          if (with.contains(subnet.address()) || subnet.contains(with.address())) {
+          if (with.overlaps(subnet)) {
             problems.add(
                 problems
                     .at(ProblemCode.OVERLAP, spot)

@@ -132,7 +132,8 @@ record NetworkNodeChecks(Draft draft, DraftStack stack, Problems problems) {
 
   /** As {@code engine.pacemaker.Members} chooses them. */
   private List<IpAddress> linkAddresses(String node) {
-    List<IpAddress> own = draft.addresses(node);
+    List<IpAddress> own =
+        Optional.ofNullable(draft.nodes().get(node)).map(Draft::ownAddresses).orElse(List.of());
     boolean hasSecond =
         own.size() == 2
             && draft

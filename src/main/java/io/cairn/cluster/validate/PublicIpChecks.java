@@ -63,6 +63,6 @@ final class PublicIpChecks {
                     problems
                         .at(ProblemCode.NO_OUTSIDE, word.at())
                         .saw("'" + word.text() + "'", "an address in " + within.orElseThrow())
-                        .because("The provider creates and routes only that network.")));
+                        .because("Only the primary network has a router.")));
   }
 }

@@ -49,6 +49,7 @@ public final class Validator {
     new BackupChecks(draft, stack, problems).run();
     if (!problems.haveErrors()) {
       new AdviceChecks(draft, stack, problems).run();
+      new InstanceAdvice(draft, problems).run();
     }
   }
 }

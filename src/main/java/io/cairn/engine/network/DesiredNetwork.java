@@ -2,6 +2,7 @@ package io.cairn.engine.network;
 
 import io.cairn.graph.Bond;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.InstanceNic;
 import io.cairn.graph.Network;
 import io.cairn.graph.NetworkName;
 import io.cairn.graph.Node;
@@ -170,7 +171,14 @@ record DesiredNetwork(
         network.addressOf(node).map(own -> new Subnet(own, network.subnet().prefix())),
         network.gateway(),
         peers,
-        network.mtu(),
+        // no DHCP server tells the instance that an overlay network's MTU is below 1500
+        network
+            .mtu()
+            .or(
+                () ->
+                    node.machine()
+                        .flatMap(instance -> instance.nicIn(network.subnet()))
+                        .map(InstanceNic::mtu)),
         cluster.networks().values().stream()
             .filter(other -> other.isOn(node.name()))
             .filter(other -> other.deviceOn(node.name()).equals(network.deviceOn(node.name())))

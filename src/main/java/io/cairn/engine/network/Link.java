@@ -77,6 +77,22 @@ record Link(
         Bonding.NONE);
   }
 
+  /** The interface after a rename, which needs it to be down. */
+  Link renamed(String other) {
+    return new Link(
+        other,
+        index,
+        kind,
+        master,
+        lower,
+        State.DOWN,
+        hardwareAddress,
+        permanentAddress,
+        mtu,
+        addresses,
+        bonding);
+  }
+
   /** Whether the node reported it; the kernel counts interfaces from 1. */
   boolean exists() {
     return index > 0;

@@ -47,6 +47,8 @@ public final class NetworkEngine implements Engine {
     Set<IpAddress> floatingIps = floatingIps(context.cluster());
     List<NodeName> before = new ArrayList<>();
     for (NodeVerdict verdict : verdicts) {
+      NodeFacts surveyed = context.facts(verdict.node()).orElseThrow();
+      verdict.namings().forEach(nic -> nic.step(verdict.facts(), surveyed).ifPresent(steps::add));
       steps.addAll(new NetworkPlanner(verdict, new PeerTest(verdicts), floatingIps).plan(before));
       if (!verdict.changes().isEmpty()) {
         before.add(verdict.node());

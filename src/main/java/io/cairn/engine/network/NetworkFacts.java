@@ -52,6 +52,16 @@ record NetworkFacts(
   /** The same facts with an interface that a change is going to create. */
   NetworkFacts with(Link planned) {
     List<Link> all = Stream.concat(links.stream(), Stream.of(planned)).toList();
+    return withLinks(all);
+  }
+
+  /** The same facts after an unused NIC has been renamed, which takes it down. */
+  NetworkFacts withName(Link nic, String name) {
+    return withLinks(
+        links.stream().map(link -> link.equals(nic) ? nic.renamed(name) : link).toList());
+  }
+
+  private NetworkFacts withLinks(List<Link> all) {
     return new NetworkFacts(
         all, routes, configuration, digests, foreign, speeds, failed, forwarded, pending);
   }

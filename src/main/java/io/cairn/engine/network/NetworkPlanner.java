@@ -122,6 +122,7 @@ final class NetworkPlanner {
     if (!before.isEmpty()) {
       step.needs(Condition.node("network", before.getLast()));
     }
+    verdict.namings().forEach(naming -> step.needs(naming.named()));
     return step.runs(commands(change))
         .needs(Condition.node("packages", node))
         .provides(changed())

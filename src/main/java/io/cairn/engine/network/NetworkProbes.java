@@ -28,14 +28,18 @@ final class NetworkProbes {
 
   static List<Probe> of(Cluster cluster, NodeName node) {
     List<String> services = services(cluster, node);
-    return List.of(
-        new Probe(PENDING, PENDING_SCRIPT), // first: what it waits for changes the others' answers
-        ADDRESSES,
-        DEFAULT_ROUTES,
-        Probe.command(ROUTES6, List.of("ip", "-json", "-6", "route", "show", "default")),
-        new Probe(IFUPDOWN, IFUPDOWN_SCRIPT),
-        new Probe(MANAGERS, managers(services), services),
-        new Probe(SPEEDS, SPEEDS_SCRIPT));
+    Stream<Probe> linkFiles = NicNaming.of(cluster, node).stream().map(nic -> nic.file().probe());
+    Stream<Probe> always =
+        Stream.of(
+            new Probe(
+                PENDING, PENDING_SCRIPT), // first: what it waits for changes the others' answers
+            ADDRESSES,
+            DEFAULT_ROUTES,
+            Probe.command(ROUTES6, List.of("ip", "-json", "-6", "route", "show", "default")),
+            new Probe(IFUPDOWN, IFUPDOWN_SCRIPT),
+            new Probe(MANAGERS, managers(services), services),
+            new Probe(SPEEDS, SPEEDS_SCRIPT));
+    return Stream.concat(always, linkFiles).toList();
   }
 
   /**

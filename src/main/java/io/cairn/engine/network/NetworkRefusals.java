@@ -64,6 +64,14 @@ final class NetworkRefusals {
                 + " -brief link");
   }
 
+  Finding portMissing(String mac) {
+    return error(Code.NET_INTERFACE_MISSING)
+        .saw("no NIC with the MAC address " + mac, "the NIC of the instance's port in that network")
+        .because(
+            "The cloud has attached the port, but the instance's kernel has not found it.",
+            "Try again. If the NIC is still missing, reboot the instance.");
+  }
+
   Finding conflict(String holder) {
     return error(Code.NET_ADDRESS_IN_USE)
         .saw(
@@ -258,5 +266,15 @@ final class NetworkRefusals {
                 + " link set dev "
                 + device.name()
                 + " nomaster");
+  }
+
+  Finding portName(Link nic, String why) {
+    return error(Code.NET_CONFIGURED_DIFFERENTLY)
+        .saw(
+            "the NIC of the instance's port is " + nic.name() + ", and " + why,
+            "that NIC as " + wanted.nic())
+        .because(
+            "Cairn renames only an unused NIC, and only to a free name.",
+            "Write " + nic.name() + " for this node in 'interface'.");
   }
 }

@@ -6,15 +6,17 @@ import io.cairn.graph.NodeName;
 import io.cairn.graph.net.InterfaceName;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 
 /**
- * The decisions for the networks of one node, from the bottom up: bond, VLAN, then address and
- * bridge. Each sees the files and interfaces that the earlier ones will create.
+ * The decisions for the networks of one node, from the bottom up: NIC name, bond, VLAN, then
+ * address and bridge. Each sees the files and interfaces that the earlier ones will create.
  */
 final class NodeDecisions {
   private final NodeName node;
@@ -23,6 +25,9 @@ final class NodeDecisions {
 
   /** The bonds and VLANs decided so far, with false for those that were refused. */
   private final Map<InterfaceName, Boolean> links = new HashMap<>();
+
+  /** The networks whose NIC is missing or cannot get its name. */
+  private final Set<NetworkName> withoutNic = new HashSet<>();
 
   private NetworkFacts facts;
   private Optional<Configuration> config;
@@ -40,10 +45,24 @@ final class NodeDecisions {
     return wanted.stream().sorted(Comparator.comparing(one -> one.vlan().isPresent())).toList();
   }
 
+  /** Whether the NIC can get its name; to be called before its network is decided. */
+  boolean name(NicNaming naming) {
+    Optional<Finding> refusal = naming.refusal(facts);
+    if (refusal.isPresent()) {
+      findings.add(refusal.get());
+      withoutNic.add(naming.wanted().network());
+      return false;
+    }
+    facts = naming.after(facts);
+    return true;
+  }
+
   /** Decides about the next network. */
   void decide(DesiredNetwork wanted) {
     NetworkRefusals refusals = new NetworkRefusals(node, wanted);
-    if (hasBond(wanted, refusals) && hasVlan(wanted, refusals)) {
+    if (!withoutNic.contains(wanted.network())
+        && hasBond(wanted, refusals)
+        && hasVlan(wanted, refusals)) {
       accept(new Decider(wanted, facts, refusals).decide(config));
     }
   }

@@ -16,6 +16,7 @@ import java.util.Optional;
 /**
  * The decisions and findings for all networks of one node.
  *
+ * @param namings those of its NICs that can get their names
  * @param configured its configuration as surveyed; empty if no supported tool manages it
  * @param written its configuration afterwards
  * @param changes in the order of the networks; none if any network is refused
@@ -24,12 +25,14 @@ record NodeVerdict(
     NodeName node,
     NetworkFacts facts,
     List<DesiredNetwork> wanted,
+    List<NicNaming> namings,
     Optional<Configuration> configured,
     Optional<Configuration> written,
     List<Decision.Change> changes,
     List<Finding> findings) {
   NodeVerdict {
     wanted = List.copyOf(wanted);
+    namings = List.copyOf(namings);
     changes = List.copyOf(changes);
     findings = List.copyOf(findings);
   }
@@ -56,6 +59,12 @@ record NodeVerdict(
     List<DesiredNetwork> wanted = DesiredNetwork.of(context.cluster(), node);
     List<Finding> findings = new ArrayList<>();
     NodeDecisions decisions = new NodeDecisions(node, facts, findings);
+    List<NicNaming> namings = new ArrayList<>();
+    for (NicNaming naming : NicNaming.of(context.cluster(), node)) {
+      if (decisions.name(naming)) {
+        namings.add(naming);
+      }
+    }
     for (DesiredNetwork one : NodeDecisions.inOrder(wanted)) {
       NetworkRefusals refusals = new NetworkRefusals(node, one);
       conflict(context, node, one).map(refusals::conflict).ifPresent(findings::add);
@@ -72,7 +81,7 @@ record NodeVerdict(
       findings.add(new NetworkRefusals(node, wanted.getFirst()).pending());
     }
     return new NodeVerdict(
-        node, facts, wanted, facts.configuration(), decisions.config(), changes, findings);
+        node, facts, wanted, namings, facts.configuration(), decisions.config(), changes, findings);
   }
 
   /** The finding that the firewall blocks the traffic of guests on the network's bridge. */

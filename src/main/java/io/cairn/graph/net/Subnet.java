@@ -51,6 +51,11 @@ public record Subnet(IpAddress address, int prefix) {
     return other.bits() == address.bits() && network(other).equals(network(address));
   }
 
+  /** Whether the two networks have an address in common. */
+  public boolean overlaps(Subnet other) {
+    return contains(other.address) || other.contains(address);
+  }
+
   /** Whether this is the network address, with all host bits zero. */
   public boolean isNetwork() {
     return network(address).equals(new BigInteger(1, address.value().getAddress()));

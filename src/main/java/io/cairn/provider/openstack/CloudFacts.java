@@ -1,8 +1,8 @@
 package io.cairn.provider.openstack;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.graph.Node;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.net.Subnet;
 import io.cairn.provider.openstack.CloudStep.Until;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.StreamSupport;
 
 /**
@@ -19,22 +20,25 @@ import java.util.stream.StreamSupport;
  * @param rows the cluster's resources of each kind, by name
  * @param isRouted whether the network is connected to its router
  * @param rules the rules of the security group
- * @param pairs the allowed address pairs of each port; only with floating IPs
+ * @param shown by name, the details that listings lack: of each secondary network, and with
+ *     floating IPs of each instance's ports
  */
 record CloudFacts(
     Map<Kind, Map<String, JsonNode>> rows,
     boolean isRouted,
     List<JsonNode> rules,
-    Map<String, JsonNode> pairs) {
+    Map<String, JsonNode> shown) {
   /** The final status of an instance or volume, by transitional status. */
   private static final Map<String, String> ENDS =
       Map.of("BUILD", "ACTIVE", "creating", "available", "attaching", "in-use");
+
+  private static final int ETHERNET_MTU = 1500;
 
   /** The kinds of resource, in the order of their creation. */
   enum Kind {
     KEY("keypair", "list", ""),
     NETWORK("network", "list", "networks"),
-    SUBNET("subnet", "list", "subnets"),
+    SUBNET("subnet", "list --long", "subnets"),
     ROUTER("router", "list", "routers"),
     SECURITY_GROUP("security group", "list", "secgroups"),
     SERVER_GROUP("server group", "list", "server-groups"),
@@ -74,7 +78,7 @@ record CloudFacts(
   CloudFacts {
     rows = Map.copyOf(rows);
     rules = List.copyOf(rules);
-    pairs = Map.copyOf(pairs);
+    shown = Map.copyOf(shown);
   }
 
   /** Queries all of the cluster's resources. */
@@ -95,16 +99,24 @@ record CloudFacts(
         rows.getOrDefault(Kind.SECURITY_GROUP, Map.of()).isEmpty()
             ? List.of()
             : each(client.ask(List.of("security", "group", "rule", "list", names.all())));
-    Map<String, List<String>> ports = new LinkedHashMap<>();
-    if (names.hasMovingAddresses(rows.getOrDefault(Kind.PORT, Map.of()).keySet())) {
-      for (Node node : CloudPlanner.machines(names.cluster())) {
-        String port = names.port(node.name());
-        if (rows.getOrDefault(Kind.PORT, Map.of()).containsKey(port)) {
-          ports.put(port, List.of("port", "show", port, "-c", "allowed_address_pairs"));
-        }
-      }
+    CloudFacts listed = new CloudFacts(rows, isRouted, rules, Map.of());
+    return new CloudFacts(rows, isRouted, rules, client.askAll(listed.details(names)));
+  }
+
+  /** The queries for {@link #shown}. */
+  private Map<String, List<String>> details(ResourceNames names) {
+    Map<String, List<String>> queries = new LinkedHashMap<>();
+    if (names.hasMovingAddresses(names(Kind.PORT))) {
+      names(Kind.PORT).stream()
+          .filter(port -> names.movingAddress(port).isEmpty())
+          .forEach(
+              port ->
+                  queries.put(port, List.of("port", "show", port, "-c", "allowed_address_pairs")));
     }
-    return new CloudFacts(rows, isRouted, rules, client.askAll(ports));
+    names(Kind.NETWORK).stream()
+        .filter(names::isSecondary)
+        .forEach(network -> queries.put(network, List.of("network", "show", network, "-c", "mtu")));
+    return queries;
   }
 
   private static Map<String, JsonNode> own(Kind kind, JsonNode list, ResourceNames names) {
@@ -140,6 +152,30 @@ record CloudFacts(
         .map(fixed -> fixed.path("ip_address").asText());
   }
 
+  /** Whether an instance has the port; Nova sets the owner to compute:ZONE. */
+  boolean isBound(String port) {
+    return row(Kind.PORT, port)
+        .filter(row -> text(row, "Device Owner").startsWith("compute:"))
+        .isPresent();
+  }
+
+  /** The address range of one of the cluster's subnets. */
+  Optional<Subnet> range(String subnet) {
+    return row(Kind.SUBNET, subnet).flatMap(row -> Subnet.parse(text(row, "Subnet")));
+  }
+
+  /** The MTU of a secondary network; Ethernet's if the cloud reports none. */
+  int mtu(String network) {
+    return Optional.ofNullable(shown.get(network))
+        .map(details -> details.path("mtu").asInt(ETHERNET_MTU))
+        .orElse(ETHERNET_MTU);
+  }
+
+  /** The names of the cluster's resources of that kind. */
+  Set<String> names(Kind kind) {
+    return rows.getOrDefault(kind, Map.of()).keySet();
+  }
+
   /** The OpenStack floating IP that is associated with a port. */
   Optional<String> floating(String port) {
     String id = row(Kind.PORT, port).map(row -> text(row, "ID")).orElse("none");
@@ -151,8 +187,8 @@ record CloudFacts(
 
   /** The allowed address pairs of a port: IP addresses, each with a MAC address. */
   List<JsonNode> allowed(String port) {
-    return Optional.ofNullable(pairs.get(port)).stream()
-        .flatMap(shown -> each(shown.path("allowed_address_pairs")).stream())
+    return Optional.ofNullable(shown.get(port)).stream()
+        .flatMap(details -> each(details.path("allowed_address_pairs")).stream())
         .toList();
   }
 
@@ -161,6 +197,14 @@ record CloudFacts(
     return rules.stream()
         .filter(rule -> text(rule, "Direction").equals("ingress"))
         .anyMatch(rule -> text(rule, column).equals(value));
+  }
+
+  /** Whether the security group admits its own members with that IP version. */
+  boolean admitsMembers(String group, String ethertype) {
+    return rules.stream()
+        .filter(rule -> text(rule, "Direction").equals("ingress"))
+        .filter(rule -> rule.path("Ethertype").asText("IPv4").equals(ethertype))
+        .anyMatch(rule -> text(rule, "Remote Security Group").equals(group));
   }
 
   /** The incoming rules by address for exactly that protocol and port range. */
@@ -202,7 +246,7 @@ record CloudFacts(
         .anyMatch(attached -> attached.path("server_id").asText().equals(id));
   }
 
-  private static List<JsonNode> each(JsonNode array) {
+  static List<JsonNode> each(JsonNode array) {
     return StreamSupport.stream(array.spliterator(), false).toList();
   }
 }

@@ -6,14 +6,11 @@ import io.cairn.graph.InstanceSpec;
 import io.cairn.graph.Node;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.Provider;
-import io.cairn.graph.net.IpAddress;
 import io.cairn.provider.openstack.CloudFacts.Kind;
 import io.cairn.provider.openstack.CloudStep.Until;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** The planner for the cloud resources that the cluster file declares. */
 record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts, Client client) {
@@ -27,7 +24,7 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
   }
 
   /**
-   * The steps that create the missing resources, in order.
+   * The steps that create the missing resources, in order, without {@link InstancePorts#attach}.
    *
    * @param publicKey the file with the SSH key for the instances
    */
@@ -44,7 +41,7 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
               publicKey,
               all));
     }
-    steps.addAll(network(all));
+    steps.addAll(new Networks(cluster, cloud, facts).steps());
     steps.addAll(new SecurityGroupRules(cluster, facts).steps());
     if (!facts.has(Kind.SERVER_GROUP, all)) {
       steps.add(
@@ -61,15 +58,10 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
     for (Node node : machines(cluster)) {
       volumes.make(node, steps);
     }
-    FloatingIpPorts moving = new FloatingIpPorts(cluster, cloud, facts);
-    steps.addAll(moving.reserve());
-    // ports with a declared address come first, or the cloud might give that address to another
-    for (Node node :
-        machines(cluster).stream()
-            .sorted(Comparator.comparing(each -> fixedAddress(each).isEmpty()))
-            .toList()) {
-      steps.addAll(moving.allow(node));
-      server(node, moving, steps);
+    steps.addAll(new FloatingIpPorts(cluster, cloud, facts).reserve());
+    steps.addAll(new InstancePorts(cluster, cloud, facts).steps());
+    for (Node node : machines(cluster)) {
+      server(node, steps);
     }
     for (Node node : machines(cluster)) {
       volumes.attach(node, client, steps);
@@ -77,66 +69,9 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
     return List.copyOf(steps);
   }
 
-  private List<CloudStep> network(String all) {
-    List<CloudStep> steps = new ArrayList<>();
-    if (!facts.has(Kind.NETWORK, all)) {
-      steps.add(CloudStep.of("Create the network", "network", "create", "--tag", all, all));
-    }
-    if (!facts.has(Kind.SUBNET, all)) {
-      List<String> command =
-          new ArrayList<>(
-              List.of(
-                  "subnet",
-                  "create",
-                  "--network",
-                  all,
-                  "--subnet-range",
-                  cloud.subnet().toString()));
-      cloud.dns().forEach(server -> command.addAll(List.of("--dns-nameserver", server.toString())));
-      command.addAll(List.of("--tag", all, all));
-      steps.add(
-          new CloudStep("Create the subnet " + cloud.subnet(), command, new Until.Returned()));
-    }
-    cloud
-        .external()
-        .filter(_ -> !facts.has(Kind.ROUTER, all))
-        .ifPresent(
-            external -> {
-              steps.add(
-                  CloudStep.of(
-                      "Create a router to " + external,
-                      "router",
-                      "create",
-                      "--external-gateway",
-                      external,
-                      "--tag",
-                      all,
-                      all));
-            });
-    if (cloud.external().isPresent() && !facts.isRouted()) {
-      steps.add(
-          CloudStep.of("Connect the subnet to the router", "router", "add", "subnet", all, all));
-    }
-    return steps;
-  }
-
-  private Optional<IpAddress> fixedAddress(Node node) {
-    return node.machine().flatMap(InstanceSpec::address).filter(cloud.subnet()::contains);
-  }
-
-  private void server(Node node, FloatingIpPorts moving, List<CloudStep> steps) {
+  private void server(Node node, List<CloudStep> steps) {
     String all = names().all();
     String port = names().port(node.name());
-    if (!facts.has(Kind.PORT, port)) {
-      List<String> command =
-          new ArrayList<>(
-              List.of("port", "create", "--network", all, "--security-group", all, "--tag", all));
-      fixedAddress(node)
-          .ifPresent(address -> command.addAll(List.of("--fixed-ip", "ip-address=" + address)));
-      command.addAll(moving.options());
-      command.add(port);
-      steps.add(new CloudStep("Give " + node.name() + " a port", command, new Until.Returned()));
-    }
     if (!facts.has(Kind.SERVER, node.name().text())) {
       String flavor = node.machine().flatMap(InstanceSpec::flavor).orElse(cloud.flavor());
       steps.add(

@@ -26,17 +26,29 @@ record FloatingIpPorts(Cluster cluster, Provider.OpenStack cloud, CloudFacts fac
     return new ResourceNames(cluster);
   }
 
+  private List<CloudNetwork> networks() {
+    return new Networks(cluster, cloud, facts).all();
+  }
+
   private List<LayerAddress> layers() {
+    return networks().stream().flatMap(network -> layers(network).stream()).toList();
+  }
+
+  private List<LayerAddress> layers(CloudNetwork network) {
     return LayerAddress.all(cluster)
-        .filter(layer -> cloud.subnet().contains(layer.address()))
+        .filter(layer -> network.subnet().contains(layer.address()))
         .toList();
   }
 
   /** Reserves the addresses, before an instance gets one of them by chance. */
   List<CloudStep> reserve() {
+    return networks().stream().flatMap(network -> reserve(network).stream()).toList();
+  }
+
+  private List<CloudStep> reserve(CloudNetwork network) {
     List<CloudStep> steps = new ArrayList<>();
     String all = names().all();
-    for (LayerAddress layer : layers()) {
+    for (LayerAddress layer : layers(network)) {
       String port = names().address(layer.address().toString());
       if (!facts.has(Kind.PORT, port)) {
         steps.add(
@@ -45,9 +57,9 @@ record FloatingIpPorts(Cluster cluster, Provider.OpenStack cloud, CloudFacts fac
                 "port",
                 "create",
                 "--network",
-                all,
+                network.name(),
                 "--fixed-ip",
-                "subnet=%s,ip-address=%s".formatted(all, layer.address()),
+                "subnet=%s,ip-address=%s".formatted(network.name(), layer.address()),
                 "--security-group",
                 all,
                 "--tag",
@@ -116,21 +128,18 @@ record FloatingIpPorts(Cluster cluster, Provider.OpenStack cloud, CloudFacts fac
   }
 
   /** The allowed-address options for creating a port. */
-  List<String> options() {
-    return layers().stream()
+  List<String> options(CloudNetwork network) {
+    return layers(network).stream()
         .flatMap(layer -> Stream.of("--allowed-address", layer.pair()))
         .toList();
   }
 
   /** Makes an existing port allow the declared addresses. */
-  List<CloudStep> allow(Node node) {
-    String port = names().port(node.name());
-    if (!facts.has(Kind.PORT, port)) {
-      return List.of();
-    }
+  List<CloudStep> allow(Node node, CloudNetwork network) {
+    String port = names().port(node.name(), network.name());
     List<CloudStep> steps = new ArrayList<>();
     List<JsonNode> allowed = facts.allowed(port);
-    for (LayerAddress layer : layers()) {
+    for (LayerAddress layer : layers(network)) {
       if (allowed.stream().noneMatch(layer::isIn)) {
         steps.add(
             CloudStep.of(
@@ -155,8 +164,8 @@ record FloatingIpPorts(Cluster cluster, Provider.OpenStack cloud, CloudFacts fac
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
-  private List<CloudStep> forbid(Node node) {
-    String port = names().port(node.name());
+  private List<CloudStep> forbid(Node node, String network) {
+    String port = names().port(node.name(), network);
     Set<String> former = former();
     List<CloudStep> steps = new ArrayList<>();
     for (JsonNode pair : facts.allowed(port)) {
@@ -182,7 +191,13 @@ record FloatingIpPorts(Cluster cluster, Provider.OpenStack cloud, CloudFacts fac
    */
   List<CloudStep> release() {
     List<CloudStep> steps = new ArrayList<>();
-    CloudPlanner.machines(cluster).forEach(node -> steps.addAll(forbid(node)));
+    List<String> networks =
+        Stream.concat(Stream.of(names().all()), facts.names(Kind.NETWORK).stream())
+            .distinct()
+            .toList();
+    for (Node node : CloudPlanner.machines(cluster)) {
+      networks.forEach(network -> steps.addAll(forbid(node, network)));
+    }
     Set<String> wanted =
         layers().stream()
             .filter(LayerAddress::external)

@@ -38,6 +38,11 @@ record LayerAddress(
                                       address.address(),
                                       Optional.of(nic.mac(guest.name(), cluster)),
                                       false)));
+      case Layer.Drbd stacked ->
+          stacked.pair().stream()
+              .map(
+                  pair ->
+                      new LayerAddress(stacked.name(), pair.address(), Optional.empty(), false));
       default -> Stream.empty();
     };
   }

@@ -1,6 +1,7 @@
 package io.cairn.provider.openstack;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.diagnostic.Finding;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DevicePath;
 import io.cairn.graph.InstanceSpec;
@@ -84,7 +85,26 @@ public final class OpenStackCloud {
    * cannot do.
    */
   public List<Task> missing() {
-    return Stream.of(steps(), former()).flatMap(List::stream).map(this::task).toList();
+    return Stream.of(steps(), ports().attach(client), former())
+        .flatMap(List::stream)
+        .map(this::task)
+        .toList();
+  }
+
+  /** Queries the cloud again. */
+  public OpenStackCloud again() {
+    return new OpenStackCloud(cluster, cloud, CloudFacts.ask(client, new ResourceNames(cluster)));
+  }
+
+  /** The warnings and notes about the existing resources. */
+  public List<Finding> findings() {
+    return Stream.of(new Networks(cluster, cloud, facts).findings(), ports().findings())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private InstancePorts ports() {
+    return new InstancePorts(cluster, cloud, facts);
   }
 
   private List<CloudStep> former() {
@@ -191,6 +211,16 @@ public final class OpenStackCloud {
     run(steps, listener);
   }
 
+  /** Whether an instance lacks its port in a secondary network. */
+  public boolean lacksPorts() {
+    return !ports().attach(client).isEmpty();
+  }
+
+  /** Attaches the ports in secondary networks, after {@link #make} and the first logins. */
+  public void attachPorts(Listener listener) {
+    run(ports().attach(client), listener);
+  }
+
   /** Releases the addresses that the file no longer declares, once no instance uses them. */
   public void giveBack(Listener listener) {
     run(former(), listener);
@@ -291,7 +321,8 @@ public final class OpenStackCloud {
                           address,
                           disks(node, names),
                           account.map(
-                              at -> at.fence(cloud.fence().orElseThrow(), server(node.name()))))));
+                              at -> at.fence(cloud.fence().orElseThrow(), server(node.name()))),
+                          ports().nics(node))));
     }
     return made;
   }

@@ -3,6 +3,7 @@ package io.cairn.provider.openstack;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.LayerName;
+import io.cairn.graph.NetworkName;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.provider.openstack.CloudFacts.Kind;
@@ -12,6 +13,9 @@ import java.util.Optional;
 /** The names of the cluster's cloud resources, by which they are found again. */
 record ResourceNames(Cluster cluster) {
   private static final String OUTSIDE = "address ";
+
+  /** No cluster, node or network name has a colon, so such names are never another cluster's. */
+  private static final String SEPARATOR = ":";
 
   /** The name of every singleton resource, and the tag of those that support tags. */
   String all() {
@@ -24,6 +28,25 @@ record ResourceNames(Cluster cluster) {
    */
   String port(NodeName node) {
     return all() + "-" + node;
+  }
+
+  /** The name of a secondary network and of its subnet. */
+  String network(NetworkName network) {
+    return all() + SEPARATOR + network;
+  }
+
+  boolean isSecondary(String network) {
+    return network.startsWith(all() + SEPARATOR);
+  }
+
+  /** The name of a node's port in the cloud network of that name. */
+  String port(NodeName node, String network) {
+    return port(node) + network.substring(all().length());
+  }
+
+  /** The instance's ID as a command substitution: another cluster may have one of that name. */
+  String instanceId(NodeName node, Client client) {
+    return client.output("port show -f value -c device_id " + port(node));
   }
 
   String volume(NodeName node, String disk) {
@@ -65,7 +88,8 @@ record ResourceNames(Cluster cluster) {
   boolean isOwn(Kind kind, JsonNode row) {
     String name = CloudFacts.text(row, "Name");
     return switch (kind) {
-      case KEY, NETWORK, SUBNET, ROUTER, SECURITY_GROUP, SERVER_GROUP -> name.equals(all());
+      case NETWORK, SUBNET -> name.equals(all()) || isSecondary(name);
+      case KEY, ROUTER, SECURITY_GROUP, SERVER_GROUP -> name.equals(all());
       case VOLUME, SERVER ->
           row.path("Properties").path("cairn").asText().equals(cluster.name().text());
       case PORT, FLOATING_IP -> row.path("Tags").toString().contains('"' + all() + '"');

@@ -37,10 +37,19 @@ record SecurityGroupRules(Cluster cluster, CloudFacts facts) {
               all,
               all));
     }
-    if (group
-        .filter(row -> facts.letsIn("Remote Security Group", CloudFacts.text(row, "ID")))
-        .isEmpty()) {
+    String id = group.map(row -> CloudFacts.text(row, "ID")).orElse("none");
+    if (!facts.admitsMembers(id, "IPv4")) {
       steps.add(rule("Allow traffic between the instances", all, "--remote-group", all));
+    }
+    if (hasIpv6() && !facts.admitsMembers(id, "IPv6")) {
+      steps.add(
+          rule(
+              "Allow IPv6 traffic between the instances",
+              all,
+              "--ethertype",
+              "IPv6",
+              "--remote-group",
+              all));
     }
     if (!facts.letsIn("IP Protocol", "icmp")) {
       steps.add(rule("Allow ping", all, "--protocol", "icmp"));
@@ -58,6 +67,12 @@ record SecurityGroupRules(Cluster cluster, CloudFacts facts) {
       steps.addAll(allow(opening, all));
     }
     return steps;
+  }
+
+  private boolean hasIpv6() {
+    return CloudPlanner.machines(cluster).stream()
+        .flatMap(node -> node.machine().orElseThrow().addresses().stream())
+        .anyMatch(address -> !address.isIpv4());
   }
 
   /**

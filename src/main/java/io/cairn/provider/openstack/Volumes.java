@@ -61,11 +61,8 @@ record Volumes(Cluster cluster, CloudFacts facts) {
     return Math.ceilDiv(size.bytes(), GIB);
   }
 
-  /** Attaches the volumes. The instance is found by its port, whose name is the cluster's own. */
   void attach(Node node, Client client, List<CloudStep> steps) {
-    String server =
-        client.output(
-            "port show -f value -c device_id " + new ResourceNames(cluster).port(node.name()));
+    String server = new ResourceNames(cluster).instanceId(node.name(), client);
     for (String disk : node.machine().orElseThrow().disks().keySet()) {
       String volume = new ResourceNames(cluster).volume(node.name(), disk);
       if (!facts.isAttached(volume, node.name())) {

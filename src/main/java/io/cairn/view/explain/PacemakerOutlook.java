@@ -108,7 +108,7 @@ record PacemakerOutlook(Baseline baseline, List<NodeName> members) {
                     .filter(_ -> !baseline.isApplied()));
   }
 
-  /** Whether the link may be the member's last one for Corosync. A cloud has one network. */
+  /** Whether the link may be the member's last one for Corosync; in a cloud, assumes one link. */
   boolean isolates(Fault.Link link) {
     Cluster cluster = baseline.cluster();
     List<IpAddress> addresses = cluster.node(link.node()).addresses();

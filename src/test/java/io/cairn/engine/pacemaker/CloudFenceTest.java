@@ -10,6 +10,7 @@ import io.cairn.graph.NodeName;
 import io.cairn.graph.ProvisionedNode;
 import io.cairn.graph.net.IpAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -34,7 +35,8 @@ class CloudFenceTest {
             new Fence(
                 "https://cloud.example.com:5000/v3",
                 "cairn",
-                new Fence.Protocol.OpenStack("shop", "Default", "Default", server))));
+                new Fence.Protocol.OpenStack("shop", "Default", "Default", server))),
+        List.of());
   }
 
   private static Cluster cluster() {

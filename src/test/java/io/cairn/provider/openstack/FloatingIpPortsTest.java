@@ -10,7 +10,6 @@ import io.cairn.cluster.ParseResult;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.MacAddress;
-import io.cairn.graph.Node;
 import io.cairn.graph.Provider;
 import io.cairn.provider.openstack.CloudFacts.Kind;
 import java.util.LinkedHashMap;
@@ -70,10 +69,11 @@ class FloatingIpPortsTest {
 
   private static List<String> commands(String address, CloudFacts facts) {
     Cluster cluster = cluster(address);
-    FloatingIpPorts moving =
-        new FloatingIpPorts(cluster, (Provider.OpenStack) cluster.provider().orElseThrow(), facts);
-    Node node = cluster.nodes().values().iterator().next();
-    return List.of(moving.reserve(), moving.allow(node), moving.release()).stream()
+    Provider.OpenStack cloud = (Provider.OpenStack) cluster.provider().orElseThrow();
+    FloatingIpPorts moving = new FloatingIpPorts(cluster, cloud, facts);
+    return List.of(
+            moving.reserve(), new InstancePorts(cluster, cloud, facts).steps(), moving.release())
+        .stream()
         .flatMap(List::stream)
         .map(step -> String.join(" ", step.command()))
         .toList();
