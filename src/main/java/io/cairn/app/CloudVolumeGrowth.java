@@ -81,7 +81,7 @@ record CloudVolumeGrowth(Invocation invocation, ClusterFile file, List<Disk> dis
                 Optional.ofNullable(made.get().disks().get(disk.getKey()))
                     .filter(path -> grounds.contains(new Below.OnDisk(path)))
                     .isPresent())
-        .map(disk -> new Disk(node.name(), disk.getKey(), disk.getValue()))
+        .map(disk -> new Disk(node.name(), disk.getKey(), disk.getValue().size()))
         .toList();
   }
 

@@ -2,7 +2,6 @@ package io.cairn.graph;
 
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
-import io.cairn.graph.unit.Size;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,14 +11,14 @@ import java.util.SequencedMap;
 /**
  * The specification of the instance that the cluster's {@link Provider} creates for a node.
  *
- * @param disks the sizes of its data disks, by name
+ * @param disks its data disks, by name
  * @param flavor its flavor, if it differs from the provider's default
  * @param address the address that the file declares for it; otherwise the cloud chooses one
  * @param addresses those of its ports, the primary network's first; placeholders until it exists
  * @param nics its attached NICs in secondary networks
  */
 public record InstanceSpec(
-    SequencedMap<String, Size> disks,
+    SequencedMap<String, VolumeSpec> disks,
     Optional<String> flavor,
     Optional<IpAddress> address,
     List<IpAddress> addresses,

@@ -220,12 +220,13 @@ public final class CloudInstances {
         .orElseThrow()
         .disks()
         .forEach(
-            (disk, size) ->
+            (disk, volume) ->
                 Optional.ofNullable(machine.disks().get(disk))
                     .filter(
                         path ->
                             !comesTrue(
-                                new LocalSsh(target).login("yes", has(path, size)), LONGEST_NEWS))
+                                new LocalSsh(target).login("yes", has(path, volume.size())),
+                                LONGEST_NEWS))
                     .ifPresent(
                         _ ->
                             frontend

@@ -29,7 +29,9 @@ public final class SizeEdit {
   /** Changes the size of a disk that the provider creates for a node. */
   public static Optional<String> edit(
       String text, ClusterFile file, NodeName node, String disk, String size) {
-    return edit(text, file, "nodes." + node + ".disks." + disk, size);
+    String key = "nodes." + node + ".disks." + disk;
+    boolean isMapping = file.positions().at(key + ".size").isPresent();
+    return edit(text, file, isMapping ? key + ".size" : key, size);
   }
 
   private static Optional<String> edit(String text, ClusterFile file, String key, String size) {

@@ -76,6 +76,7 @@ record Entries(List<NodeTuple> whole, List<Cut> cut) {
                           Shape.Flag _,
                           Shape.Named _,
                           Shape.Fields _,
+                          Shape.TextOrFields _,
                           Shape.OneOrMore _,
                           Shape.OfType _,
                           Shape.ByNode _ ->

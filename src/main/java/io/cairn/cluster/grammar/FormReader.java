@@ -74,6 +74,8 @@ public final class FormReader {
           node instanceof MappingNode mapping
               ? Optional.of(fixed(mapping, form, place))
               : reject(node, place, "a mapping with the keys " + join(form.names()));
+      case Shape.TextOrFields(var text, var form) ->
+          read(node, node instanceof MappingNode ? new Shape.Fields(form) : text, place);
       case Shape.OneOrMore several -> oneOrMore(node, several, place);
       case Shape.OfType(var types) -> layer(node, types, place);
       case Shape.Over(var many) -> over(node, many, place);

@@ -10,6 +10,23 @@ import java.util.stream.Stream;
  * <p>The layer types are in {@link LayerGrammar}.
  */
 public final class Grammar {
+  public static final Form VOLUME =
+      Form.of(
+          Key.required(
+              "size",
+              new Shape.Text(TextRule.SIZE),
+              "The size of the volume, rounded up to whole GiB.",
+              "100G"),
+          Key.optional(
+              "type",
+              new Shape.Text(TextRule.CLOUD_NAME),
+              "the cloud's default type",
+              "The volume type, as `openstack volume type list` shows it.",
+              "SSD"));
+
+  private static final Shape SIZE_OR_VOLUME =
+      new Shape.TextOrFields(new Shape.Text(TextRule.SIZE), VOLUME);
+
   public static final Form NODE =
       Form.of(
               Key.required(
@@ -33,13 +50,13 @@ public final class Grammar {
                   "blade1"),
               Key.optional(
                   "disks",
-                  new Shape.Named(TextRule.LAB_DISK, new Shape.Text(TextRule.SIZE)),
+                  new Shape.Named(TextRule.LAB_DISK, SIZE_OR_VOLUME),
                   "none",
-                  "With a `provider`: the instance's data disks. Layers refer to them as /dev/disk/by-id/virtio-NAME.",
+                  "With a `provider`: the instance's data disks, each a size or the keys of a cloud volume. Layers refer to them as /dev/disk/by-id/virtio-NAME.",
                   "{ www: 50G }"),
               Key.optional(
                   "flavor",
-                  new Shape.Text(TextRule.CLOUD_NAME),
+                  new Shape.Text(TextRule.CLOUD_FLAVOR),
                   "the provider's flavor",
                   "With a `provider`: the flavor of the instance.",
                   "m1.small"))
@@ -59,7 +76,7 @@ public final class Grammar {
               "debian-13"),
           Key.required(
               "flavor",
-              new Shape.Text(TextRule.CLOUD_NAME),
+              new Shape.Text(TextRule.CLOUD_FLAVOR),
               "The flavor of the instances.",
               "m1.medium"),
           Key.optional(

@@ -26,6 +26,7 @@ import io.cairn.graph.NetworkName;
 import io.cairn.graph.Node;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.Provider;
+import io.cairn.graph.VolumeSpec;
 import io.cairn.graph.net.HostKey;
 import io.cairn.graph.net.InterfaceName;
 import io.cairn.graph.net.IpAddress;
@@ -187,12 +188,22 @@ public final class GraphBuilder {
   }
 
   private static InstanceSpec machine(Value.Fields node) {
+    SequencedMap<String, VolumeSpec> disks = new LinkedHashMap<>();
+    node.fields("disks")
+        .ifPresent(
+            all -> all.byKey().forEach((name, disk) -> disks.put(name, volume(disk.value()))));
     return new InstanceSpec(
-        sizes(node),
+        disks,
         node.word("flavor").map(Value.Word::text),
         address(node, InstanceDefaults.DECLARED_ADDRESS),
         InstanceDefaults.portAddresses(node),
         List.of());
+  }
+
+  private static VolumeSpec volume(Value volume) {
+    return volume instanceof Value.Fields keys
+        ? new VolumeSpec(size(keys, "size").orElseThrow(), keys.word("type").map(Value.Word::text))
+        : new VolumeSpec(Size.parse(((Value.Word) volume).text()).orElseThrow(), Optional.empty());
   }
 
   /** The provider fills in the rest once the instance exists. */

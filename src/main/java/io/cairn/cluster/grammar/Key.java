@@ -30,6 +30,7 @@ public record Key(
               Shape.Choice _,
               Shape.Count _,
               Shape.Flag _,
+              Shape.TextOrFields _,
               Shape.OfType _,
               Shape.Over _,
               Shape.ByNode _ ->

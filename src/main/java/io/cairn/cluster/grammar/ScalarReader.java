@@ -92,6 +92,7 @@ public final class ScalarReader {
           TextRule.OPENING,
           TextRule.PORT,
           TextRule.MODE,
+          TextRule.CLOUD_FLAVOR,
           TextRule.SIZE_OR_ZERO);
 
   /** Whether the YAML type of the value is one that the rule accepts. */

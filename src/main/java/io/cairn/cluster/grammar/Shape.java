@@ -57,6 +57,7 @@ public sealed interface Shape {
                 ListOf _,
                 Named _,
                 OneOrMore _,
+                TextOrFields _,
                 Over _,
                 ByNode _ ->
                 "1G";
@@ -67,6 +68,9 @@ public sealed interface Shape {
 
   /** A mapping with fixed keys. */
   record Fields(Form form) implements Shape {}
+
+  /** A mapping with one required key, or only the text of that key. */
+  record TextOrFields(Text text, Form form) implements Shape {}
 
   /**
    * A mapping with fixed keys, or a list of such mappings.

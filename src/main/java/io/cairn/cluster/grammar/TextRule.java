@@ -177,6 +177,11 @@ public enum TextRule {
       "as the cloud lists it, not beginning with a dash, as in debian-13",
       "[^\\u0000-\\u0020\\u007f-][^\\u0000-\\u001f\\u007f]*",
       _ -> true),
+  CLOUD_FLAVOR(
+      "a flavor",
+      "its name or ID, as in m1.medium or 2",
+      "[^\\u0000-\\u0020\\u007f-][^\\u0000-\\u001f\\u007f]*",
+      _ -> true),
   OWN_FILE(
       "a local file",
       "an absolute path, or one that begins with ~/, as in ~/.ssh/id_ed25519.pub",

@@ -70,6 +70,7 @@ final class TypoSuggestions {
           PORT,
           OPENING,
           CLOUD_NAME,
+          CLOUD_FLAVOR,
           OWN_FILE,
           NODE_FILE,
           LOCAL_FILE,

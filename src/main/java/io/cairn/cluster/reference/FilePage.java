@@ -131,6 +131,8 @@ final class FilePage {
         + PageWriter.keys(NotifyGrammar.NOTIFY)
         + "\n## An OpenStack cloud\n\nWith `provider: { openstack: ... }` Cairn [creates the nodes](openstack.md).\n\n"
         + PageWriter.keys(Grammar.OPENSTACK)
+        + "\nThe keys of a cloud volume:\n\n"
+        + PageWriter.keys(Grammar.VOLUME)
         + "\n## The lab\n\n"
         + PageWriter.keys(Grammar.LAB);
   }

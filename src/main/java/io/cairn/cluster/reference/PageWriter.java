@@ -80,6 +80,7 @@ final class PageWriter {
   private static Optional<Form> within(Shape shape) {
     return switch (shape) {
       case Shape.Fields(var form) -> Optional.of(form);
+      case Shape.TextOrFields(var _, var form) -> Optional.of(form);
       case Shape.OneOrMore(var form, var _) -> Optional.of(form);
       case Shape.Named(var _, var value) -> within(value);
       case Shape.Text _,
@@ -108,6 +109,7 @@ final class PageWriter {
       case Shape.ListOf _ -> "a list: " + example;
       case Shape.Named(var name, var _) -> "by " + name.noun() + ": " + example;
       case Shape.Fields _ -> "a mapping: " + example;
+      case Shape.TextOrFields(var text, var _) -> shape(text, example) + ", or a mapping";
       case Shape.OneOrMore(var _, var words) ->
           words.stream().map(word -> "`" + word + "`, ").collect(Collectors.joining())
               + "a mapping: "

@@ -107,6 +107,8 @@ public final class SchemaWriter {
       case Shape.ListOf(var rule) -> listOf(rule);
       case Shape.Named(var name, var value) -> named(name, shape(value));
       case Shape.Fields(var form) -> form(form);
+      case Shape.TextOrFields(var text, var form) ->
+          Map.of("anyOf", List.of(shape(text), form(form)));
       case Shape.OneOrMore(var form, var words) -> {
         Map<String, Object> one =
             words.isEmpty()
@@ -165,6 +167,7 @@ public final class SchemaWriter {
       case READY, READY_TIMEOUT, OPENING, PORT -> Map.of("anyOf", List.of(port, text));
       case MODE ->
           Map.of("anyOf", List.of(ordered("type", "integer", "minimum", 0, "maximum", 777), text));
+      case CLOUD_FLAVOR -> Map.of("anyOf", List.of(ordered("type", "integer", "minimum", 0), text));
       case SIZE_OR_ZERO -> Map.of("anyOf", List.of(Map.of("const", 0), text));
       default -> text;
     };

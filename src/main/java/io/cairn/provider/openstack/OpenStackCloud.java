@@ -154,11 +154,12 @@ public final class OpenStackCloud {
   }
 
   /**
-   * Checks that the cloud has the declared image and flavors, and enough quota for the missing
-   * resources; throws {@link CloudFailure} if not.
+   * Checks that the cloud has the declared image, flavors and volume types, and enough quota for
+   * the missing resources; throws {@link CloudFailure} if not.
    */
   public void requireQuota() {
     List<CloudStep> steps = steps();
+    CloudCatalog.require(steps, client);
     Map<String, List<String>> named = new LinkedHashMap<>();
     for (CloudStep step : steps) {
       if (step.makes(CloudFacts.Kind.SERVER)) {

@@ -3,6 +3,7 @@ package io.cairn.provider.openstack;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.InstanceSpec;
 import io.cairn.graph.Node;
+import io.cairn.graph.VolumeSpec;
 import io.cairn.graph.unit.Size;
 import io.cairn.provider.openstack.CloudFacts.Kind;
 import io.cairn.provider.openstack.CloudStep.Until;
@@ -19,25 +20,13 @@ record Volumes(Cluster cluster, CloudFacts facts) {
     machine
         .disks()
         .forEach(
-            (disk, size) -> {
+            (disk, volume) -> {
               String name = new ResourceNames(cluster).volume(node.name(), disk);
-              long wanted = gibibytes(size);
+              long wanted = gibibytes(volume.size());
               long has =
                   facts.row(Kind.VOLUME, name).map(row -> row.path("Size").asLong()).orElse(0L);
               if (has == 0) {
-                steps.add(
-                    new CloudStep(
-                        "Create a volume of %d GiB for %s on %s"
-                            .formatted(wanted, disk, node.name()),
-                        List.of(
-                            "volume",
-                            "create",
-                            "--size",
-                            Long.toString(wanted),
-                            "--property",
-                            "cairn=" + cluster.name(),
-                            name),
-                        new Until.Status(Kind.VOLUME, name, "available")));
+                steps.add(create(name, volume, disk + " on " + node.name()));
               } else if (has < wanted) {
                 steps.add(
                     CloudStep.of(
@@ -54,6 +43,19 @@ record Volumes(Cluster cluster, CloudFacts facts) {
                         name));
               }
             });
+  }
+
+  private CloudStep create(String name, VolumeSpec volume, String purpose) {
+    long size = gibibytes(volume.size());
+    List<String> command =
+        new ArrayList<>(List.of("volume", "create", "--size", Long.toString(size)));
+    volume.type().ifPresent(type -> command.addAll(List.of("--type", type)));
+    command.addAll(List.of("--property", "cairn=" + cluster.name(), name));
+    return new CloudStep(
+        "Create a volume of %d GiB%s for %s"
+            .formatted(size, volume.type().map(type -> " (" + type + ")").orElse(""), purpose),
+        command,
+        new Until.Status(Kind.VOLUME, name, "available"));
   }
 
   /** Rounds up, since volume sizes are whole GiB. */
@@ -83,12 +85,12 @@ record Volumes(Cluster cluster, CloudFacts facts) {
           .orElseThrow()
           .disks()
           .forEach(
-              (disk, size) -> {
+              (disk, volume) -> {
                 String name = new ResourceNames(cluster).volume(node.name(), disk);
                 facts
                     .row(Kind.VOLUME, name)
                     .map(row -> row.path("Size").asLong())
-                    .filter(has -> has > gibibytes(size))
+                    .filter(has -> has > gibibytes(volume.size()))
                     .ifPresent(
                         has -> larger.add("%s of %s has %d GiB".formatted(disk, node.name(), has)));
               });
@@ -100,8 +102,8 @@ record Volumes(Cluster cluster, CloudFacts facts) {
   long growth() {
     long growth = 0;
     for (Node node : CloudPlanner.machines(cluster)) {
-      for (Map.Entry<String, Size> disk : node.machine().orElseThrow().disks().entrySet()) {
-        long wanted = gibibytes(disk.getValue());
+      for (Map.Entry<String, VolumeSpec> disk : node.machine().orElseThrow().disks().entrySet()) {
+        long wanted = gibibytes(disk.getValue().size());
         growth +=
             facts
                 .row(Kind.VOLUME, new ResourceNames(cluster).volume(node.name(), disk.getKey()))

@@ -67,6 +67,22 @@ class SizeEditTest {
   }
 
   @Test
+  void changesTheSizeOfAVolumeWithAType() {
+    String text =
+        """
+        cluster: shop
+        provider: { openstack: { cloud: shop, image: debian-13, flavor: 2 } }
+        nodes: { web1: { disks: { www: { type: SSD, size: 2G } } } }
+        """;
+    assertThat(ClusterFile.parse("cluster.yaml", text))
+        .isInstanceOfSatisfying(
+            ParseResult.Parsed.class,
+            parsed ->
+                assertThat(SizeEdit.edit(text, parsed.file(), new NodeName("web1"), "www", "3G"))
+                    .contains(text.replace("2G", "3G")));
+  }
+
+  @Test
   void findsNoSizeWhereThereIsNone() {
     assertThat(edit("data", "12G")).isEmpty();
   }
