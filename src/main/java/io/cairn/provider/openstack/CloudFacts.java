@@ -41,7 +41,7 @@ record CloudFacts(
     SUBNET("subnet", "list --long", "subnets"),
     ROUTER("router", "list", "routers"),
     SECURITY_GROUP("security group", "list", "secgroups"),
-    SERVER_GROUP("server group", "list", "server-groups"),
+    SERVER_GROUP("server group", "list --long", "server-groups"),
     VOLUME("volume", "list --long", "volumes"),
     PORT("port", "list --long", "ports"),
     SERVER("server", "list --long", "instances"),

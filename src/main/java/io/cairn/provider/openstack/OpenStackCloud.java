@@ -98,7 +98,10 @@ public final class OpenStackCloud {
 
   /** The warnings and notes about the existing resources. */
   public List<Finding> findings() {
-    return Stream.of(new Networks(cluster, cloud, facts).findings(), ports().findings())
+    return Stream.of(
+            new Networks(cluster, cloud, facts).findings(),
+            ports().findings(),
+            Placement.ask(cluster, facts, client).findings())
         .flatMap(List::stream)
         .toList();
   }
