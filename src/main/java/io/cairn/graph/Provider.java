@@ -19,6 +19,7 @@ public sealed interface Provider {
    * @param cloud its name in clouds.yaml
    * @param image the image that instances boot from
    * @param flavor the default flavor
+   * @param rootDisk the volume that each instance boots from, if the file declares one
    * @param external the external network for public IPs; empty if the private addresses are
    *     reachable
    * @param subnet the subnet of the primary network, in which the instances boot
@@ -31,6 +32,7 @@ public sealed interface Provider {
       String cloud,
       String image,
       String flavor,
+      Optional<VolumeSpec> rootDisk,
       Optional<String> external,
       Subnet subnet,
       List<NetworkName> secondary,
@@ -43,6 +45,11 @@ public sealed interface Provider {
     public OpenStack {
       secondary = List.copyOf(secondary);
       dns = List.copyOf(dns);
+    }
+
+    /** The flavor of that node's instance. */
+    public String flavorOf(Node node) {
+      return node.machine().flatMap(InstanceSpec::flavor).orElse(flavor);
     }
   }
 }

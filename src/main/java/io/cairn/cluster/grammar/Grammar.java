@@ -80,6 +80,12 @@ public final class Grammar {
               "The flavor of the instances.",
               "m1.medium"),
           Key.optional(
+              "root-disk",
+              SIZE_OR_VOLUME,
+              "the flavor's root disk; for a flavor without one, a volume of 20G, or more if the image needs it",
+              "The volume that each new instance boots from: a size, or the keys of a cloud volume.",
+              "40G"),
+          Key.optional(
               "external",
               new Shape.Text(TextRule.CLOUD_NAME),
               "none; Cairn connects to the instances' private addresses",

@@ -85,6 +85,7 @@ public final class GraphBuilder {
         text(cloud, "cloud"),
         text(cloud, "image"),
         text(cloud, "flavor"),
+        cloud.value("root-disk").map(GraphBuilder::volume),
         cloud.word("external").map(Value.Word::text),
         Subnet.parse(text(cloud, "subnet")).orElseThrow(),
         new InstanceNetworks(draft.file()).secondary().stream().map(NetworkName::new).toList(),

@@ -30,7 +30,15 @@ record CloudFacts(
     Map<String, JsonNode> shown) {
   /** The final status of an instance or volume, by transitional status. */
   private static final Map<String, String> ENDS =
-      Map.of("BUILD", "ACTIVE", "creating", "available", "attaching", "in-use");
+      Map.of(
+          "BUILD",
+          "ACTIVE",
+          "creating",
+          "available",
+          "downloading",
+          "available",
+          "attaching",
+          "in-use");
 
   private static final int ETHERNET_MTU = 1500;
 

@@ -2,7 +2,6 @@ package io.cairn.provider.openstack;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.InstanceSpec;
 import io.cairn.graph.Node;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.Provider;
@@ -28,7 +27,7 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
    *
    * @param publicKey the file with the SSH key for the instances
    */
-  List<CloudStep> steps(String publicKey) {
+  List<CloudStep> steps(String publicKey, BootSource boot) {
     List<CloudStep> steps = new ArrayList<>();
     String all = names().all();
     if (!facts.has(Kind.KEY, all)) {
@@ -61,7 +60,10 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
     steps.addAll(new FloatingIpPorts(cluster, cloud, facts).reserve());
     steps.addAll(new InstancePorts(cluster, cloud, facts).steps());
     for (Node node : machines(cluster)) {
-      server(node, steps);
+      if (!facts.has(Kind.SERVER, node.name().text())) {
+        steps.addAll(instance(node, boot));
+      }
+      publicAddress(node, steps);
     }
     for (Node node : machines(cluster)) {
       volumes.attach(node, client, steps);
@@ -69,35 +71,48 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
     return List.copyOf(steps);
   }
 
-  private void server(Node node, List<CloudStep> steps) {
+  /**
+   * Cairn creates a root volume itself. So Nova does not delete it with the instance, and only
+   * {@link #removal} does, like a data volume. One that has outlived its instance is booted again.
+   */
+  private List<CloudStep> instance(Node node, BootSource boot) {
+    String root = names().rootVolume(node.name());
+    if (facts.has(Kind.VOLUME, root)) {
+      return List.of(start(node, "its existing root volume", List.of("--volume", root), boot));
+    }
+    return boot.rootVolume(node)
+        .map(
+            volume ->
+                List.of(
+                    new Volumes(cluster, facts).root(node, volume, cloud.image()),
+                    start(node, cloud.image(), List.of("--volume", root), boot)))
+        .orElseGet(
+            () -> List.of(start(node, cloud.image(), List.of("--image", cloud.image()), boot)));
+  }
+
+  private CloudStep start(Node node, String system, List<String> source, BootSource boot) {
+    String all = names().all();
+    List<String> command = new ArrayList<>(List.of("server", "create"));
+    command.addAll(source);
+    command.addAll(List.of("--flavor", cloud.flavorOf(node), "--port", names().port(node.name())));
+    command.addAll(List.of("--key-name", all));
+    command.addAll(
+        List.of("--hint", "group=" + client.output("server group show -f value -c id " + all)));
+    command.addAll(List.of("--property", "cairn=" + cluster.name()));
+    if (DiskBus.ofImage(boot.image()) == DiskBus.SCSI) {
+      command.addAll(List.of("--property", DiskBus.PROPERTY + "=scsi"));
+    }
+    // the instance is awaited by its id: another cluster may have one of that name
+    command.addAll(List.of("--format=value", "--column=id", node.name().text()));
+    return new CloudStep(
+        "Start %s, %s with %s".formatted(node.name(), cloud.flavorOf(node), system),
+        command,
+        new Until.Status(Kind.SERVER, node.name().text(), "ACTIVE"));
+  }
+
+  private void publicAddress(Node node, List<CloudStep> steps) {
     String all = names().all();
     String port = names().port(node.name());
-    if (!facts.has(Kind.SERVER, node.name().text())) {
-      String flavor = node.machine().flatMap(InstanceSpec::flavor).orElse(cloud.flavor());
-      steps.add(
-          new CloudStep(
-              "Start %s, %s with %s".formatted(node.name(), flavor, cloud.image()),
-              List.of(
-                  "server",
-                  "create",
-                  "--image",
-                  cloud.image(),
-                  "--flavor",
-                  flavor,
-                  "--port",
-                  port,
-                  "--key-name",
-                  all,
-                  "--hint",
-                  "group=" + client.output("server group show -f value -c id " + all),
-                  "--property",
-                  "cairn=" + cluster.name(),
-                  // the instance is awaited by its id: another cluster may have one of that name
-                  "--format=value",
-                  "--column=id",
-                  node.name().text()),
-              new Until.Status(Kind.SERVER, node.name().text(), "ACTIVE")));
-    }
     if (cloud.external().isPresent() && facts.floating(port).isEmpty()) {
       steps.add(
           CloudStep.of(

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.diagnostic.Finding;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DevicePath;
-import io.cairn.graph.InstanceSpec;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.Node;
 import io.cairn.graph.NodeName;
@@ -19,7 +18,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -27,16 +25,13 @@ import java.util.stream.Stream;
 public final class OpenStackCloud {
   private static final Duration LONGEST = Duration.ofMinutes(15);
 
-  /**
-   * The length of the prefix of a volume's ID that fits in a disk's serial number (virtio-blk,
-   * VIRTIO_BLK_ID_BYTES).
-   */
-  private static final int SERIAL = 20;
-
   private final Cluster cluster;
   private final Provider.OpenStack cloud;
   private final Client client;
   private final CloudFacts facts;
+
+  /** Queried on first use: most commands create no instance. */
+  private Optional<BootSource> boot = Optional.empty();
 
   private OpenStackCloud(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts) {
     this.cluster = cluster;
@@ -137,7 +132,15 @@ public final class OpenStackCloud {
     }
     mustBeSound(CloudFacts.Kind.SERVER);
     mustBeSound(CloudFacts.Kind.VOLUME);
-    return planner.steps(publicKey());
+    return planner.steps(publicKey(), boot());
+  }
+
+  private BootSource boot() {
+    if (boot.isEmpty()) {
+      boot =
+          Optional.of(BootSource.ask(client, cloud, absent().stream().map(cluster::node).toList()));
+    }
+    return boot.orElseThrow();
   }
 
   /** Rejects a resource in the error state: it still exists, and blocks its own recreation. */
@@ -157,34 +160,13 @@ public final class OpenStackCloud {
   }
 
   /**
-   * Checks that the cloud has the declared image, flavors and volume types, and enough quota for
-   * the missing resources; throws {@link CloudFailure} if not.
+   * Checks that the cloud has the declared flavors and volume types, and enough quota for the
+   * missing resources; throws {@link CloudFailure} if not.
    */
   public void requireQuota() {
     List<CloudStep> steps = steps();
     CloudCatalog.require(steps, client);
-    Map<String, List<String>> named = new LinkedHashMap<>();
-    for (CloudStep step : steps) {
-      if (step.makes(CloudFacts.Kind.SERVER)) {
-        named.put(step.option("--flavor"), List.of("flavor", "show", step.option("--flavor")));
-        // an image may have the same name as a flavor
-        named.put(
-            "image " + step.option("--image"), List.of("image", "show", step.option("--image")));
-      }
-    }
-    Map<String, JsonNode> known = client.askAll(named);
-    for (CloudStep step : steps) {
-      if (step.makes(CloudFacts.Kind.SERVER)) {
-        BootRequirements.require(
-            Objects.requireNonNull(known.get("image " + step.option("--image"))),
-            Objects.requireNonNull(known.get(step.option("--flavor"))));
-      }
-    }
-    QuotaDemand needs =
-        QuotaDemand.of(
-            steps,
-            new Volumes(cluster, facts).growth(),
-            flavor -> Objects.requireNonNull(known.get(flavor)));
+    QuotaDemand needs = QuotaDemand.of(steps, new Volumes(cluster, facts).growth(), boot()::flavor);
     List<String> lacking =
         needs.all().isEmpty() ? List.of() : ProjectQuota.ask(client, needs).lacking(needs.all());
     if (!lacking.isEmpty()) {
@@ -344,14 +326,14 @@ public final class OpenStackCloud {
   }
 
   private Map<String, DevicePath> disks(Node node, ResourceNames names) {
+    DiskBus bus =
+        DiskBus.ofInstance(facts.row(CloudFacts.Kind.SERVER, node.name().text()).orElseThrow());
     Map<String, DevicePath> disks = new LinkedHashMap<>();
     for (String disk : node.machine().orElseThrow().disks().keySet()) {
       facts
           .row(CloudFacts.Kind.VOLUME, names.volume(node.name(), disk))
           .map(row -> CloudFacts.text(row, "ID"))
-          .filter(id -> id.length() > SERIAL)
-          .ifPresent(
-              id -> disks.put(disk, new DevicePath(InstanceSpec.path(id.substring(0, SERIAL)))));
+          .ifPresent(id -> disks.put(disk, bus.path(id)));
     }
     return disks;
   }

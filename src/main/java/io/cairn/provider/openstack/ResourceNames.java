@@ -53,6 +53,10 @@ record ResourceNames(Cluster cluster) {
     return port(node) + "-" + disk;
   }
 
+  String rootVolume(NodeName node) {
+    return port(node) + SEPARATOR + "root";
+  }
+
   /** The name of the port that reserves a floating IP; no node name looks like an address. */
   String address(String address) {
     return all() + "-" + address;

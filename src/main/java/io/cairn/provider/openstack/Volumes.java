@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The data volumes of the instances. */
+/** The data and root volumes of the instances. */
 record Volumes(Cluster cluster, CloudFacts facts) {
-  private static final long GIB = 1L << 30;
+  static final long GIB = 1L << 30;
 
   void make(Node node, List<CloudStep> steps) {
     InstanceSpec machine = node.machine().orElseThrow();
@@ -26,7 +26,7 @@ record Volumes(Cluster cluster, CloudFacts facts) {
               long has =
                   facts.row(Kind.VOLUME, name).map(row -> row.path("Size").asLong()).orElse(0L);
               if (has == 0) {
-                steps.add(create(name, volume, disk + " on " + node.name()));
+                steps.add(create(name, volume, disk + " on " + node.name(), List.of()));
               } else if (has < wanted) {
                 steps.add(
                     CloudStep.of(
@@ -45,11 +45,18 @@ record Volumes(Cluster cluster, CloudFacts facts) {
             });
   }
 
-  private CloudStep create(String name, VolumeSpec volume, String purpose) {
+  /** Creates the volume that a new instance boots from. */
+  CloudStep root(Node node, VolumeSpec volume, String image) {
+    String name = new ResourceNames(cluster).rootVolume(node.name());
+    return create(name, volume, "the system of " + node.name(), List.of("--image", image));
+  }
+
+  private CloudStep create(String name, VolumeSpec volume, String purpose, List<String> source) {
     long size = gibibytes(volume.size());
     List<String> command =
         new ArrayList<>(List.of("volume", "create", "--size", Long.toString(size)));
     volume.type().ifPresent(type -> command.addAll(List.of("--type", type)));
+    command.addAll(source);
     command.addAll(List.of("--property", "cairn=" + cluster.name(), name));
     return new CloudStep(
         "Create a volume of %d GiB%s for %s"

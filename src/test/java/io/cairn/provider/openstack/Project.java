@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Stack;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Node;
 import io.cairn.graph.Provider;
 import io.cairn.provider.openstack.CloudFacts.Kind;
 import java.util.EnumMap;
@@ -88,6 +89,15 @@ final class Project {
 
   CloudPlanner planner() {
     return new CloudPlanner(cluster, cloud(), facts(), CLIENT);
+  }
+
+  /** All steps before the first login, with that image and with flavors that have such a disk. */
+  List<CloudStep> steps(Map<String, ?> image, int disk) {
+    Map<String, JsonNode> flavors = new HashMap<>();
+    for (Node node : cluster.nodes().values()) {
+      flavors.put(cloud().flavorOf(node), JSON.valueToTree(Map.of("disk", disk)));
+    }
+    return planner().steps("key.pub", new BootSource(cloud(), JSON.valueToTree(image), flavors));
   }
 
   static List<String> commands(List<CloudStep> steps) {

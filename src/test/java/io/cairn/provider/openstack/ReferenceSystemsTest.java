@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -16,7 +17,7 @@ class ReferenceSystemsTest {
   void plansWhatTheFileDeclares(String name) throws IOException {
     Project project =
         new Project(Files.readString(Path.of("src/test/resources/cloud", name + ".yaml")));
-    List<CloudStep> steps = new ArrayList<>(project.planner().steps("key.pub"));
+    List<CloudStep> steps = new ArrayList<>(project.steps(Map.of(), 40));
     steps.addAll(project.ports().attach(Project.CLIENT));
     Golden.check("cloud/" + name + ".txt", String.join("\n", Project.commands(steps)) + "\n");
   }
