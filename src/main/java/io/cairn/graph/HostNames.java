@@ -21,8 +21,23 @@ public final class HostNames {
     return cluster.derived().of(HostNames.class, "", () -> new HostNames(cluster));
   }
 
-  /** The address that the node's name resolves to; empty if the file has no literal address. */
+  /**
+   * The address that the node's name resolves to on itself; empty if the file has no literal
+   * address. An instance's SSH address may be a floating IP: the instance cannot bind it, and the
+   * security group drops its peers' traffic to it. So its name stands for its primary port.
+   */
   public static Optional<IpAddress> address(Node node) {
+    return node.machine()
+        .flatMap(instance -> instance.addresses().stream().findFirst())
+        .or(() -> publicAddress(node));
+  }
+
+  /** The same on {@code reader}: a server outside the cloud reaches an instance as Cairn does. */
+  public static Optional<IpAddress> address(Node node, Node reader) {
+    return reader.machine().isPresent() ? address(node) : publicAddress(node);
+  }
+
+  private static Optional<IpAddress> publicAddress(Node node) {
     return node.ssh().address().or(node::address);
   }
 

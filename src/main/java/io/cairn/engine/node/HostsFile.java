@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * has a name of its own, as in {@code node1-replication}. The resolver takes the first matching
  * line, so the name must not appear on an earlier loopback line: DRBD and Pacemaker on a node would
  * talk to themselves. A node with a domain in its name also gets its short name, unless that is
- * ambiguous.
+ * ambiguous. Among cloud instances, a name resolves to the address in the primary network.
  */
 final class HostsFile {
   private static final String BLOCK = "hosts";
@@ -45,7 +45,11 @@ final class HostsFile {
 
   /** Cairn's block for that node. */
   static ManagedFile block(Cluster cluster, NodeName self, HostsFile existing) {
-    Others others = cluster.derived().of(Others.class, "", () -> Others.of(cluster));
+    Node reader = cluster.node(self);
+    Others others =
+        cluster
+            .derived()
+            .of(Others.class, reader.machine().isPresent(), () -> Others.of(cluster, reader));
     List<String> longNames = existing.longNames(self);
     Set<NetworkName> redirected = Volumes.of(cluster).redirectedOn(self, cluster);
     if (longNames.isEmpty() && redirected.isEmpty()) {
@@ -54,28 +58,31 @@ final class HostsFile {
     StringBuilder text = new StringBuilder();
     for (Node node : cluster.nodes().values()) {
       if (node.name().equals(self)) {
-        text.append(lines(cluster, node, longNames, Set.of()));
+        text.append(lines(cluster, node, reader, longNames, Set.of()));
       } else {
         text.append(
             redirected.isEmpty()
                 ? others.lines(node)
-                : lines(cluster, node, List.of(), redirected));
+                : lines(cluster, node, reader, List.of(), redirected));
       }
     }
     return ManagedFile.block(NodeProbes.HOSTS, BLOCK, text.toString());
   }
 
   /**
-   * The lines of each node as they appear on the other nodes, and all of them in the file's order.
+   * The lines of each node as they appear on other servers, or on other instances, and all of them
+   * in the file's order.
    */
   private record Others(Map<NodeName, String> byNode, String all) {
-    static Others of(Cluster cluster) {
+    static Others of(Cluster cluster, Node reader) {
       Map<NodeName, String> byNode = new LinkedHashMap<>();
       cluster
           .nodes()
           .values()
           .forEach(
-              node -> byNode.put(node.name(), HostsFile.lines(cluster, node, List.of(), Set.of())));
+              node ->
+                  byNode.put(
+                      node.name(), HostsFile.lines(cluster, node, reader, List.of(), Set.of())));
       return new Others(byNode, String.join("", byNode.values()));
     }
 
@@ -114,9 +121,13 @@ final class HostsFile {
   }
 
   private static String lines(
-      Cluster cluster, Node node, List<String> longNames, Set<NetworkName> redirected) {
+      Cluster cluster,
+      Node node,
+      Node reader,
+      List<String> longNames,
+      Set<NetworkName> redirected) {
     StringBuilder text = new StringBuilder();
-    entries(cluster, node, longNames, redirected)
+    entries(cluster, node, reader, longNames, redirected)
         .forEach(
             (address, names) ->
                 text.append(address).append(' ').append(String.join(" ", names)).append('\n'));
@@ -124,11 +135,15 @@ final class HostsFile {
   }
 
   private static Map<IpAddress, List<String>> entries(
-      Cluster cluster, Node node, List<String> longNames, Set<NetworkName> redirected) {
+      Cluster cluster,
+      Node node,
+      Node reader,
+      List<String> longNames,
+      Set<NetworkName> redirected) {
     Map<IpAddress, List<String>> entries = new LinkedHashMap<>();
     HostNames hosts = HostNames.of(cluster);
     String shown = hosts.shortest(node.name());
-    HostNames.address(node)
+    HostNames.address(node, reader)
         .ifPresent(
             address -> {
               // the long name first: the resolver's canonical name, which hostname -f prints
@@ -144,7 +159,9 @@ final class HostsFile {
           .addressOf(node)
           .flatMap(
               own ->
-                  redirected.contains(network.name()) ? HostNames.address(node) : Optional.of(own))
+                  redirected.contains(network.name())
+                      ? HostNames.address(node, reader)
+                      : Optional.of(own))
           .ifPresent(address -> name(entries, address, hosts.alias(node.name(), network)));
     }
     node.address()

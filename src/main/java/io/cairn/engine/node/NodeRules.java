@@ -195,7 +195,8 @@ final class NodeRules {
     for (NodeName name : cluster.nodes().keySet()) {
       Optional<String> seen = Optional.ofNullable(elsewhere.get(name.text()));
       Optional<String> wanted =
-          seen.flatMap(_ -> HostNames.address(cluster.node(name))).map(IpAddress::toString);
+          seen.flatMap(_ -> HostNames.address(cluster.node(name), cluster.node(node)))
+              .map(IpAddress::toString);
       if (wanted.isPresent() && !wanted.equals(seen)) {
         findings.add(elsewhere(node, name, seen.orElseThrow(), wanted.get()));
       }

@@ -8,6 +8,11 @@ import io.cairn.engine.Stack;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.NodeName;
+import io.cairn.graph.ProvisionedNode;
+import io.cairn.graph.net.IpAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class HostsFileTest {
@@ -67,6 +72,28 @@ class HostsFileTest {
         .doesNotContain("10.2.0");
     assertThat(HostsFile.block(cluster, new NodeName("g2"), HostsFile.parse("")).text())
         .contains("10.2.0.11 g1-san\n");
+  }
+
+  @Test
+  void instancesKnowEachOtherByPrivateAddressesAndOtherServersByFloatingIps() {
+    String text =
+        """
+        cluster: test
+        provider: { openstack: { cloud: shop, image: debian-13, flavor: 2, external: public } }
+        nodes: { n1: { flavor: 2 }, office: { ssh: root@192.168.1.5 } }
+        """;
+    ProvisionedNode made =
+        new ProvisionedNode(
+            "debian@203.0.113.5",
+            IpAddress.parse("10.20.0.7").orElseThrow(),
+            Map.of(),
+            Optional.empty(),
+            List.of());
+    Cluster cluster = Stack.file(text, Map.of(N1, made)).context().cluster();
+    assertThat(HostsFile.block(cluster, N1, HostsFile.parse("")).text())
+        .isEqualTo("10.20.0.7 n1\n192.168.1.5 office\n");
+    assertThat(HostsFile.block(cluster, new NodeName("office"), HostsFile.parse("")).text())
+        .startsWith("203.0.113.5 n1\n");
   }
 
   @Test
