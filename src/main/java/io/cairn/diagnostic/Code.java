@@ -50,6 +50,7 @@ public enum Code implements MessageCode {
   CLOUD_UNDECLARED_PORT("CLOUD-02", "Port is not in the cluster file"),
   CLOUD_SAME_HOST("CLOUD-03", "Replicas share a compute host"),
   CLOUD_NOT_IN_GROUP("CLOUD-04", "Instance is not in the anti-affinity group"),
+  CLOUD_DIFFERS("CLOUD-05", "Cloud resource differs from the cluster file"),
 
   DISK_NOT_FOUND("DISK-01", "Disk not found"),
   DISK_NOT_BLANK("DISK-02", "Disk is not blank"),

@@ -163,6 +163,8 @@ public enum ProblemCode implements MessageCode {
   UEFI_INSTALLER("FILE-168", WARNING, "Nothing checks that a UEFI guest boots from its disk"),
   NOT_IN_CLOUD("FILE-175", WARNING, "The provider does not create this network"),
   KERNEL_NIC_NAME("FILE-176", WARNING, "The kernel may give this name to another NIC"),
+  NO_EFFECT_IN_CLOUD("FILE-177", WARNING, "The provider cannot carry out this key"),
+  SSH_OF_INSTANCE("FILE-178", WARNING, "Node with 'ssh' gets a new instance"),
   NOT_ROOT("FILE-79", NOTE, "SSH user is not root"),
   BMC_ON_LINK("FILE-88", NOTE, "Fencing depends on the nodes' only network"),
   ONE_FENCE_DEVICE(

@@ -127,7 +127,7 @@ public final class FailoverGrammar {
     return !level.omits(WATCHDOG);
   }
 
-  static Fencing fencing(Value.Fields node) {
+  public static Fencing fencing(Value.Fields node) {
     List<Value.Fields> levels = node.several("fence");
     return new Fencing(
         levels.stream().filter(level -> !isWatchdog(level)).map(FailoverGrammar::device).toList(),

@@ -102,7 +102,7 @@ public final class Grammar {
               "dns",
               new Shape.ListOf(TextRule.ADDRESS),
               "the cloud's own",
-              "The name servers of a new subnet, for a cloud that provides none.",
+              "The name servers of the primary subnet, for a cloud that provides none.",
               "[192.0.2.53]"),
           Key.optional(
               "key",

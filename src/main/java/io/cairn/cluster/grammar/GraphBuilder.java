@@ -196,7 +196,7 @@ public final class GraphBuilder {
     return new InstanceSpec(
         disks,
         node.word("flavor").map(Value.Word::text),
-        address(node, InstanceDefaults.DECLARED_ADDRESS),
+        InstanceDefaults.declaredAddress(node),
         InstanceDefaults.portAddresses(node),
         List.of());
   }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public final class InstanceDefaults {
   /** No key of the file: a copy of a node's own {@code address}, which tells it from a default. */
-  static final String DECLARED_ADDRESS = "declared address";
+  private static final String DECLARED_ADDRESS = "declared address";
 
   /** No key of the file either: the addresses of an instance's ports, the primary one first. */
   private static final String PORT_ADDRESSES = "port addresses";
@@ -41,6 +41,16 @@ public final class InstanceDefaults {
   /** Whether the provider creates that node. */
   public static boolean isMade(Fields node) {
     return !node.omits("disks") || !node.omits("flavor");
+  }
+
+  /** An instance's {@code address}, if it is in the file. */
+  public static Optional<IpAddress> declaredAddress(Fields node) {
+    return node.word(DECLARED_ADDRESS).flatMap(Draft::address);
+  }
+
+  /** Whether the node's {@code ssh} is in the file, and no default. */
+  public static boolean declaresSsh(Fields node) {
+    return node.word("ssh").filter(ssh -> !ssh.at().equals(node.at())).isPresent();
   }
 
   /** The addresses of an instance's ports, the primary one first; none for an existing server. */

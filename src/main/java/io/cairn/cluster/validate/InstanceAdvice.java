@@ -1,10 +1,13 @@
 package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.Draft;
+import io.cairn.cluster.grammar.FailoverGrammar;
 import io.cairn.cluster.grammar.InstanceDefaults;
 import io.cairn.cluster.grammar.InstanceNetworks;
 import io.cairn.cluster.yaml.Problems;
+import io.cairn.cluster.yaml.Value;
 import io.cairn.diagnostic.ProblemCode;
+import io.cairn.graph.net.Subnet;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,6 +26,97 @@ record InstanceAdvice(Draft draft, Problems problems) {
   void run() {
     networks().others().forEach(this::notCreated);
     networks().secondary().forEach(this::kernelNames);
+    networks().secondary().forEach(this::gateway);
+    networks().cloud().ifPresent(this::provider);
+    networks().instances().forEach(name -> instance(name, node(name)));
+  }
+
+  private Value.Fields node(String name) {
+    return Objects.requireNonNull(draft.nodes().get(name));
+  }
+
+  private void provider(Value.Fields cloud) {
+    if (networks().instances().isEmpty()) {
+      noEffect(
+          draft.file(),
+          "provider",
+          "Only a node with 'disks' or 'flavor' becomes an instance, and there is none.",
+          "replace a node's 'ssh' with 'flavor', or leave 'provider' out");
+      return;
+    }
+    if (!cloud.omits("fence") && !isFencedByProvider()) {
+      noEffect(
+          cloud,
+          "fence",
+          "The cloud fences only with 'failover: automatic', and only instances without a fence device of their own.",
+          "leave 'fence' out");
+    }
+    Subnet primary = networks().primary().orElseThrow().whole();
+    draft.networks().keySet().stream()
+        .flatMap(name -> draft.subnet(name).stream())
+        .filter(subnet -> subnet.overlaps(primary) && !subnet.equals(primary))
+        .forEach(
+            subnet ->
+                noEffect(
+                    cloud,
+                    "subnet",
+                    "It overlaps the network "
+                        + subnet
+                        + ", and an instance's NIC can have only one of them.",
+                    "subnet: " + subnet));
+  }
+
+  private boolean isFencedByProvider() {
+    return draft.file().word("failover").filter(mode -> mode.text().equals("automatic")).isPresent()
+        && networks().instances().stream()
+            .anyMatch(name -> FailoverGrammar.fencing(node(name)).devices().isEmpty());
+  }
+
+  private void instance(String name, Value.Fields node) {
+    if (!node.omits("host")) {
+      noEffect(
+          node,
+          "host",
+          "The cloud chooses the host of an instance. 'cairn plan' warns if replicas share one.",
+          "leave 'host' out");
+    }
+    Subnet primary = networks().primary().orElseThrow();
+    // with declared networks, an address outside of them is an error
+    if (draft.networks().isEmpty()
+        && !InstanceDefaults.declaredAddress(node).stream().allMatch(primary::contains)) {
+      noEffect(
+          node,
+          "address",
+          "The instance has a port only in " + primary + ".",
+          "declare the address's network in 'networks', or leave 'address' out");
+    }
+    if (InstanceDefaults.declaresSsh(node)) {
+      problems.add(
+          problems
+              .at(ProblemCode.SSH_OF_INSTANCE, node.spot("ssh"))
+              .saw("'" + name + "' has 'ssh', and also 'disks' or 'flavor'", "")
+              .because("Cairn creates an instance, and expects to reach it at that SSH target.")
+              .correct("leave 'ssh' out; for an existing server, leave 'disks' and 'flavor' out"));
+    }
+  }
+
+  private void gateway(String network) {
+    if (!draft.network(network).omits("gateway")) {
+      noEffect(
+          draft.network(network),
+          "gateway",
+          "Only the primary network has a router, and the instances' default route.",
+          "leave 'gateway' out, unless you run a router at that address");
+    }
+  }
+
+  private void noEffect(Value.Fields fields, String key, String why, String correction) {
+    problems.add(
+        problems
+            .at(ProblemCode.NO_EFFECT_IN_CLOUD, fields.spot(key))
+            .saw("'" + key + "'", "")
+            .because(why)
+            .correct(correction));
   }
 
   private void notCreated(String name) {
@@ -42,8 +136,7 @@ record InstanceAdvice(Draft draft, Problems problems) {
   /** The kernel counts the NICs from eth0, and udev then races with it (systemd.link(5), Name=). */
   private void kernelNames(String name) {
     for (String node : networks().instances()) {
-      int nics =
-          InstanceDefaults.portAddresses(Objects.requireNonNull(draft.nodes().get(node))).size();
+      int nics = InstanceDefaults.portAddresses(node(node)).size();
       networks()
           .network(name)
           .nic(node)

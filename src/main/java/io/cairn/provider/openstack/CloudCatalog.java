@@ -54,7 +54,7 @@ final class CloudCatalog {
     }
   }
 
-  private static List<JsonNode> matches(String nameOrId, JsonNode rows) {
+  static List<JsonNode> matches(String nameOrId, JsonNode rows) {
     return CloudFacts.each(rows).stream()
         .filter(
             row ->

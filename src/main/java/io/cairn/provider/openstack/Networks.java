@@ -1,5 +1,6 @@
 package io.cairn.provider.openstack;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
@@ -77,11 +78,7 @@ record Networks(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts) {
         .filter(_ -> existing(network).isEmpty())
         .flatMap(server -> server.path("Networks").properties().stream())
         .filter(attached -> !names().isSecondary(attached.getKey()))
-        .filter(
-            attached ->
-                CloudFacts.each(attached.getValue()).stream()
-                    .flatMap(address -> IpAddress.parse(address.asText()).stream())
-                    .anyMatch(network.subnet()::contains))
+        .filter(attached -> addresses(attached.getValue()).anyMatch(network.subnet()::contains))
         .map(Map.Entry::getKey)
         .findFirst();
   }
@@ -113,6 +110,7 @@ record Networks(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts) {
         steps.add(subnet(network));
       }
     }
+    nameServers().ifPresent(steps::add);
     cloud.external().ifPresent(external -> steps.addAll(router(external)));
     return steps;
   }
@@ -158,12 +156,37 @@ record Networks(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts) {
           .declared()
           .flatMap(Network::gateway)
           .ifPresent(gateway -> command.addAll(List.of("--gateway", gateway.toString())));
-      cloud.dns().forEach(server -> command.addAll(List.of("--dns-nameserver", server.toString())));
+      command.addAll(dnsOptions());
     } else {
       command.addAll(List.of("--no-dhcp", "--gateway", "none"));
     }
     command.addAll(List.of("--tag", names().all(), network.name()));
     return new CloudStep("Create the subnet " + network.subnet(), command, new Until.Returned());
+  }
+
+  private List<String> dnsOptions() {
+    return cloud.dns().stream()
+        .flatMap(server -> Stream.of("--dns-nameserver", server.toString()))
+        .toList();
+  }
+
+  /** Replaces the name servers of the existing primary subnet with the declared ones, if any. */
+  private Optional<CloudStep> nameServers() {
+    List<String> command = new ArrayList<>(List.of("subnet", "set", "--no-dns-nameservers"));
+    command.addAll(dnsOptions());
+    command.add(names().all());
+    return facts
+        .row(Kind.SUBNET, names().all())
+        .map(row -> addresses(row.path("Name Servers")).toList())
+        .filter(has -> !cloud.dns().isEmpty() && !has.equals(cloud.dns()))
+        .map(
+            _ ->
+                new CloudStep("Set the name servers of the subnet", command, new Until.Returned()));
+  }
+
+  private static Stream<IpAddress> addresses(JsonNode array) {
+    return CloudFacts.each(array).stream()
+        .flatMap(address -> IpAddress.parse(address.asText()).stream());
   }
 
   private List<CloudStep> router(String external) {

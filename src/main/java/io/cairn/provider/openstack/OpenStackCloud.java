@@ -11,6 +11,8 @@ import io.cairn.graph.Provider;
 import io.cairn.graph.ProvisionedNode;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.provider.openstack.CloudStep.Until;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,7 +98,8 @@ public final class OpenStackCloud {
     return Stream.of(
             new Networks(cluster, cloud, facts).findings(),
             ports().findings(),
-            Placement.ask(cluster, facts, client).findings())
+            Placement.ask(cluster, facts, client).findings(),
+            Drift.ask(cluster, cloud, facts, client).findings(declaredKey()))
         .flatMap(List::stream)
         .toList();
   }
@@ -341,6 +344,17 @@ public final class OpenStackCloud {
   /** The public addresses of the layers that have one. */
   public Map<LayerName, String> outside() {
     return new FloatingIpPorts(cluster, cloud, facts).outside();
+  }
+
+  /** The text of the declared public key. The default key differs between administrators. */
+  private String declaredKey() {
+    try {
+      return cloud.key().isPresent()
+          ? Files.readString(Path.of(publicKey()), StandardCharsets.ISO_8859_1)
+          : "";
+    } catch (IOException e) {
+      throw new CloudFailure(publicKey() + " cannot be read: " + e.getMessage(), e);
+    }
   }
 
   /** The declared public key file, or else the user's default one. */
