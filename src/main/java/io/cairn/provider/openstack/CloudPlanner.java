@@ -99,7 +99,7 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
     command.addAll(
         List.of("--hint", "group=" + client.output("server group show -f value -c id " + all)));
     command.addAll(List.of("--property", "cairn=" + cluster.name()));
-    command.addAll(List.of("--property", Drift.IMAGE + "=" + cloud.image()));
+    command.addAll(List.of("--property", ResourceDrift.IMAGE + "=" + cloud.image()));
     if (DiskBus.ofImage(boot.image()) == DiskBus.SCSI) {
       command.addAll(List.of("--property", DiskBus.PROPERTY + "=scsi"));
     }

@@ -99,7 +99,7 @@ public final class OpenStackCloud {
             new Networks(cluster, cloud, facts).findings(),
             ports().findings(),
             Placement.ask(cluster, facts, client).findings(),
-            Drift.ask(cluster, cloud, facts, client).findings(declaredKey()))
+            ResourceDrift.ask(cluster, cloud, facts, client).findings(declaredKey()))
         .flatMap(List::stream)
         .toList();
   }

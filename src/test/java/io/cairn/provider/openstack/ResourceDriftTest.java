@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.provider.openstack.CloudFacts.Kind;
-import io.cairn.provider.openstack.Drift.Lookup;
+import io.cairn.provider.openstack.ResourceDrift.Lookup;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each key is changed in the file after its resource was created. */
-class DriftTest {
+class ResourceDriftTest {
   private static final String FILE =
       """
       cluster: shop
@@ -66,7 +66,8 @@ class DriftTest {
             Lookup.PRIMARY,
             JSON.valueToTree(Map.of("mtu", 1400)));
     return Project.lines(
-        new Drift(project.cluster(), project.cloud(), project.facts(), lookups).findings(key));
+        new ResourceDrift(project.cluster(), project.cloud(), project.facts(), lookups)
+            .findings(key));
   }
 
   @Test

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *
  * @param lookups the cloud's answers to {@link #queries}
  */
-record Drift(
+record ResourceDrift(
     Cluster cluster, Provider.OpenStack cloud, CloudFacts facts, Map<Lookup, JsonNode> lookups) {
   /**
    * The instance's property with its declared image; clouds rename the images that they replace.
@@ -39,13 +39,17 @@ record Drift(
     PRIMARY
   }
 
-  Drift {
+  ResourceDrift {
     lookups = Map.copyOf(lookups);
   }
 
-  static Drift ask(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts, Client client) {
-    return new Drift(
-        cluster, cloud, facts, client.askAll(new Drift(cluster, cloud, facts, Map.of()).queries()));
+  static ResourceDrift ask(
+      Cluster cluster, Provider.OpenStack cloud, CloudFacts facts, Client client) {
+    return new ResourceDrift(
+        cluster,
+        cloud,
+        facts,
+        client.askAll(new ResourceDrift(cluster, cloud, facts, Map.of()).queries()));
   }
 
   private Map<Lookup, List<String>> queries() {
@@ -88,7 +92,7 @@ record Drift(
             CloudPlanner.machines(cluster).stream().flatMap(this::instance),
             volumes().entrySet().stream()
                 .flatMap(volume -> volume(volume.getKey(), volume.getValue())))
-        .flatMap(differences -> differences.map(Drift::finding))
+        .flatMap(differences -> differences.map(ResourceDrift::finding))
         .toList();
   }
 
