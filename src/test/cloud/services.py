@@ -218,6 +218,8 @@ def cinder():
 
     # The fake volume group under this driver has no way to extend.
     fake_driver.FakeLoggingVolumeDriver.extend_volume = lambda *_: None
+    # Nor has it a device to copy an image to.
+    fake_driver.FakeLoggingVolumeDriver.clone_image = lambda *_: (None, True)
 
     sys.argv[1:] = ['--config-file', conf('cinder')]
     app = wsgi.initialize_application()
@@ -239,13 +241,17 @@ def nova():
     from nova.virt import fake
     fake.FakeDriver.get_console_output = lambda *_: 'Cloud-init v. 22.4.2 finished at once\n'
     parts = [('nova-conductor', 'control'), ('nova-scheduler', 'control')]
-    parts += [('nova-compute', 'compute-%d' % n) for n in (1, 2, 3)]
+    # With anti-affinity, each instance of the largest test cluster needs a host.
+    parts += [('nova-compute', 'compute-%d' % n) for n in range(1, 7)]
     for binary, host in parts:
         part = service.Service.create(binary=binary, host=host)
         part.start()
         # Otherwise it counts as down until its first report, seconds later.
         part.service_ref.report_count += 1
         part.service_ref.save()
+    from nova import context
+    from nova.objects import host_mapping
+    host_mapping.discover_hosts(context.get_admin_context())
     return app
 
 
@@ -352,7 +358,6 @@ def make():
     pids = start()
     try:
         fill()
-        manage('nova', 'cell_v2 discover_hosts')
     finally:
         stop(pids)
     databases('PRAGMA wal_checkpoint(truncate)')

@@ -28,11 +28,11 @@ record CloudBed(Path folder) {
     Files.createDirectories(ROOT.getParent());
     cloud("build", ROOT);
     cloud("up", ROOT, bed.state());
-    bed.script("openstack", "exec chroot '%s' openstack \"$@\"".formatted(ROOT));
+    bed.script("openstack", "exec " + bed.client() + " \"$@\"");
     bed.shell("ssh-keygen -q -t ed25519 -N '' -f '%s'".formatted(bed.folder.resolve("key")));
     // the client sees that folder, and not this computer
     bed.shell(
-        "mkdir -p '%1$s/etc/openstack' '%1$s%2$s' && cp '%3$s/clouds.yaml' '%1$s/etc/openstack/' && cp '%4$s' '%1$s%4$s'"
+        "mkdir -p '%1$s%2$s' && cp '%3$s/clouds.yaml' '%1$s%2$s/' && cp '%4$s' '%1$s%4$s'"
             .formatted(ROOT, bed.folder, bed.state(), bed.key()));
     return bed;
   }
@@ -40,6 +40,34 @@ record CloudBed(Path folder) {
   void down() {
     cloud("down", state());
     shell("rm -rf '%s%s'".formatted(ROOT, folder));
+  }
+
+  private String client() {
+    return "env OS_CLIENT_CONFIG_FILE='%s/clouds.yaml' chroot '%s' openstack"
+        .formatted(folder, ROOT);
+  }
+
+  /** Runs the client as the cloud {@code shop} or {@code admin}. */
+  void openstack(String cloud, String arguments) {
+    shell("%s --os-cloud %s %s > /dev/null".formatted(client(), cloud, arguments));
+  }
+
+  /** Records an instance on the host of another in Nova's database, as a forced migration does. */
+  void moveInstance(String name, String beside) {
+    String update =
+        "update instances set host = (select host from instances where display_name = ?) where display_name = ?";
+    String program =
+        "import sqlite3, sys; sqlite3.connect(sys.argv[1], 60, isolation_level=None).execute(sys.argv[2], sys.argv[3:])";
+    HERE.run(
+            List.of(
+                "python3",
+                "-c",
+                program,
+                state().resolve("nova.db").toString(),
+                update,
+                beside,
+                name))
+        .exits(0);
   }
 
   private Path state() {
@@ -85,9 +113,6 @@ record CloudBed(Path folder) {
   JsonNode ask(String what) throws IOException {
     return new ObjectMapper()
         .readTree(
-            shell(
-                    "chroot '%s' openstack --os-cloud shop %s -f json 2> /dev/null"
-                        .formatted(ROOT, what))
-                .text());
+            shell("%s --os-cloud shop %s -f json 2> /dev/null".formatted(client(), what)).text());
   }
 }
