@@ -240,6 +240,8 @@ def nova():
     # No system boots in these instances, so no host keys are to be waited for.
     from nova.virt import fake
     fake.FakeDriver.get_console_output = lambda *_: 'Cloud-init v. 22.4.2 finished at once\n'
+    # The driver does not forget the ports of a deleted instance, and would refuse them later.
+    fake.FakeDriver.attach_interface = lambda *_: None
     parts = [('nova-conductor', 'control'), ('nova-scheduler', 'control')]
     # With anti-affinity, each instance of the largest test cluster needs a host.
     parts += [('nova-compute', 'compute-%d' % n) for n in range(1, 7)]

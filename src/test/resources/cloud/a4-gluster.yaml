@@ -17,6 +17,6 @@ layers:
   glusterpool: { type: vg, over: xvdg1 }
   glusterlv00: { type: lv, over: glusterpool, size: 50G }
   brick:       { type: ext4, over: glusterlv00, mount: /exports/glusterlv00, options: [noatime] }
-  webData:     { type: gluster, over: brick, replica: 2, mount: /webData, clients: [webHead0, webHead1] }
+  webData:     { type: gluster, over: brick, replica: 2, mount: /webData, clients: [webHead0, webHead1], network: storageManagement }
   nginx:       { type: service, over: webData, unit: nginx.service, packages: [nginx], ready: 80 }
 firewall: true
