@@ -61,7 +61,8 @@ class CloudNicLabTest {
     program.run(bed.cairn(program, "apply", "--yes")).exits(0);
 
     // the VM cannot take the MAC address of a port, so the port is created with that of the VM
-    String mac = vm.on("web1", "cat /sys/class/net/eth1/address").exits(0).text().strip();
+    String mac =
+        vm.on("web1", "cat /sys/class/net/eth1/address").exits(0).text().lines().toList().getLast();
     bed.openstack("shop", "network create cairn-nic:san");
     bed.openstack(
         "shop",
