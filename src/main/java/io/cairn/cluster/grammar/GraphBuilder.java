@@ -26,6 +26,7 @@ import io.cairn.graph.NetworkName;
 import io.cairn.graph.Node;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.Provider;
+import io.cairn.graph.VolumeSpec;
 import io.cairn.graph.net.HostKey;
 import io.cairn.graph.net.InterfaceName;
 import io.cairn.graph.net.IpAddress;
@@ -74,18 +75,20 @@ public final class GraphBuilder {
                 .file()
                 .fields("provider")
                 .flatMap(provider -> provider.fields("openstack"))
-                .map(GraphBuilder::openStack),
+                .map(this::openStack),
             draft.file().word("adopt").filter(word -> isTrue(word.text())).isPresent());
     return StackedResourceExpansion.expanded(plain, movingAddresses());
   }
 
-  private static Provider openStack(Value.Fields cloud) {
+  private Provider openStack(Value.Fields cloud) {
     return new Provider.OpenStack(
         text(cloud, "cloud"),
         text(cloud, "image"),
         text(cloud, "flavor"),
+        cloud.value("root-disk").map(GraphBuilder::volume),
         cloud.word("external").map(Value.Word::text),
         Subnet.parse(text(cloud, "subnet")).orElseThrow(),
+        new InstanceNetworks(draft.file()).secondary().stream().map(NetworkName::new).toList(),
         cloud.words("dns").stream()
             .flatMap(words -> words.all().stream())
             .flatMap(word -> Draft.address(word).stream())
@@ -186,10 +189,22 @@ public final class GraphBuilder {
   }
 
   private static InstanceSpec machine(Value.Fields node) {
+    SequencedMap<String, VolumeSpec> disks = new LinkedHashMap<>();
+    node.fields("disks")
+        .ifPresent(
+            all -> all.byKey().forEach((name, disk) -> disks.put(name, volume(disk.value()))));
     return new InstanceSpec(
-        sizes(node),
+        disks,
         node.word("flavor").map(Value.Word::text),
-        address(node, InstanceDefaults.DECLARED_ADDRESS));
+        InstanceDefaults.declaredAddress(node),
+        InstanceDefaults.portAddresses(node),
+        List.of());
+  }
+
+  private static VolumeSpec volume(Value volume) {
+    return volume instanceof Value.Fields keys
+        ? new VolumeSpec(size(keys, "size").orElseThrow(), keys.word("type").map(Value.Word::text))
+        : new VolumeSpec(Size.parse(((Value.Word) volume).text()).orElseThrow(), Optional.empty());
   }
 
   /** The provider fills in the rest once the instance exists. */

@@ -2,18 +2,14 @@ package io.cairn.provider.openstack;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.InstanceSpec;
 import io.cairn.graph.Node;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.Provider;
-import io.cairn.graph.net.IpAddress;
 import io.cairn.provider.openstack.CloudFacts.Kind;
 import io.cairn.provider.openstack.CloudStep.Until;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** The planner for the cloud resources that the cluster file declares. */
 record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts, Client client) {
@@ -27,11 +23,11 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
   }
 
   /**
-   * The steps that create the missing resources, in order.
+   * The steps that create the missing resources, in order, without {@link InstancePorts#attach}.
    *
    * @param publicKey the file with the SSH key for the instances
    */
-  List<CloudStep> steps(String publicKey) {
+  List<CloudStep> steps(String publicKey, BootSource boot) {
     List<CloudStep> steps = new ArrayList<>();
     String all = names().all();
     if (!facts.has(Kind.KEY, all)) {
@@ -44,7 +40,7 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
               publicKey,
               all));
     }
-    steps.addAll(network(all));
+    steps.addAll(new Networks(cluster, cloud, facts).steps());
     steps.addAll(new SecurityGroupRules(cluster, facts).steps());
     if (!facts.has(Kind.SERVER_GROUP, all)) {
       steps.add(
@@ -61,15 +57,13 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
     for (Node node : machines(cluster)) {
       volumes.make(node, steps);
     }
-    FloatingIpPorts moving = new FloatingIpPorts(cluster, cloud, facts);
-    steps.addAll(moving.reserve());
-    // ports with a declared address come first, or the cloud might give that address to another
-    for (Node node :
-        machines(cluster).stream()
-            .sorted(Comparator.comparing(each -> fixedAddress(each).isEmpty()))
-            .toList()) {
-      steps.addAll(moving.allow(node));
-      server(node, moving, steps);
+    steps.addAll(new FloatingIpPorts(cluster, cloud, facts).reserve());
+    steps.addAll(new InstancePorts(cluster, cloud, facts).steps());
+    for (Node node : machines(cluster)) {
+      if (!facts.has(Kind.SERVER, node.name().text())) {
+        steps.addAll(instance(node, boot));
+      }
+      publicAddress(node, steps);
     }
     for (Node node : machines(cluster)) {
       volumes.attach(node, client, steps);
@@ -77,92 +71,49 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
     return List.copyOf(steps);
   }
 
-  private List<CloudStep> network(String all) {
-    List<CloudStep> steps = new ArrayList<>();
-    if (!facts.has(Kind.NETWORK, all)) {
-      steps.add(CloudStep.of("Create the network", "network", "create", "--tag", all, all));
+  /**
+   * Cairn creates a root volume itself. So Nova does not delete it with the instance, and only
+   * {@link #removal} does, like a data volume. One that has outlived its instance is booted again.
+   */
+  private List<CloudStep> instance(Node node, BootSource boot) {
+    String root = names().rootVolume(node.name());
+    if (facts.has(Kind.VOLUME, root)) {
+      return List.of(start(node, "its existing root volume", List.of("--volume", root), boot));
     }
-    if (!facts.has(Kind.SUBNET, all)) {
-      List<String> command =
-          new ArrayList<>(
-              List.of(
-                  "subnet",
-                  "create",
-                  "--network",
-                  all,
-                  "--subnet-range",
-                  cloud.subnet().toString()));
-      cloud.dns().forEach(server -> command.addAll(List.of("--dns-nameserver", server.toString())));
-      command.addAll(List.of("--tag", all, all));
-      steps.add(
-          new CloudStep("Create the subnet " + cloud.subnet(), command, new Until.Returned()));
-    }
-    cloud
-        .external()
-        .filter(_ -> !facts.has(Kind.ROUTER, all))
-        .ifPresent(
-            external -> {
-              steps.add(
-                  CloudStep.of(
-                      "Create a router to " + external,
-                      "router",
-                      "create",
-                      "--external-gateway",
-                      external,
-                      "--tag",
-                      all,
-                      all));
-            });
-    if (cloud.external().isPresent() && !facts.isRouted()) {
-      steps.add(
-          CloudStep.of("Connect the subnet to the router", "router", "add", "subnet", all, all));
-    }
-    return steps;
+    return boot.rootVolume(node)
+        .map(
+            volume ->
+                List.of(
+                    new Volumes(cluster, facts).root(node, volume, cloud.image()),
+                    start(node, cloud.image(), List.of("--volume", root), boot)))
+        .orElseGet(
+            () -> List.of(start(node, cloud.image(), List.of("--image", cloud.image()), boot)));
   }
 
-  private Optional<IpAddress> fixedAddress(Node node) {
-    return node.machine().flatMap(InstanceSpec::address).filter(cloud.subnet()::contains);
+  private CloudStep start(Node node, String system, List<String> source, BootSource boot) {
+    String all = names().all();
+    List<String> command = new ArrayList<>(List.of("server", "create"));
+    command.addAll(source);
+    command.addAll(List.of("--flavor", cloud.flavorOf(node), "--port", names().port(node.name())));
+    command.addAll(List.of("--key-name", all));
+    command.addAll(
+        List.of("--hint", "group=" + client.output("server group show -f value -c id " + all)));
+    command.addAll(List.of("--property", "cairn=" + cluster.name()));
+    command.addAll(List.of("--property", ResourceDrift.IMAGE + "=" + cloud.image()));
+    if (DiskBus.ofImage(boot.image()) == DiskBus.SCSI) {
+      command.addAll(List.of("--property", DiskBus.PROPERTY + "=scsi"));
+    }
+    // the instance is awaited by its id: another cluster may have one of that name
+    command.addAll(List.of("--format=value", "--column=id", node.name().text()));
+    return new CloudStep(
+        "Start %s, %s with %s".formatted(node.name(), cloud.flavorOf(node), system),
+        command,
+        new Until.Status(Kind.SERVER, node.name().text(), "ACTIVE"));
   }
 
-  private void server(Node node, FloatingIpPorts moving, List<CloudStep> steps) {
+  private void publicAddress(Node node, List<CloudStep> steps) {
     String all = names().all();
     String port = names().port(node.name());
-    if (!facts.has(Kind.PORT, port)) {
-      List<String> command =
-          new ArrayList<>(
-              List.of("port", "create", "--network", all, "--security-group", all, "--tag", all));
-      fixedAddress(node)
-          .ifPresent(address -> command.addAll(List.of("--fixed-ip", "ip-address=" + address)));
-      command.addAll(moving.options());
-      command.add(port);
-      steps.add(new CloudStep("Give " + node.name() + " a port", command, new Until.Returned()));
-    }
-    if (!facts.has(Kind.SERVER, node.name().text())) {
-      String flavor = node.machine().flatMap(InstanceSpec::flavor).orElse(cloud.flavor());
-      steps.add(
-          new CloudStep(
-              "Start %s, %s with %s".formatted(node.name(), flavor, cloud.image()),
-              List.of(
-                  "server",
-                  "create",
-                  "--image",
-                  cloud.image(),
-                  "--flavor",
-                  flavor,
-                  "--port",
-                  port,
-                  "--key-name",
-                  all,
-                  "--hint",
-                  "group=" + client.output("server group show -f value -c id " + all),
-                  "--property",
-                  "cairn=" + cluster.name(),
-                  // the instance is awaited by its id: another cluster may have one of that name
-                  "--format=value",
-                  "--column=id",
-                  node.name().text()),
-              new Until.Status(Kind.SERVER, node.name().text(), "ACTIVE")));
-    }
     if (cloud.external().isPresent() && facts.floating(port).isEmpty()) {
       steps.add(
           CloudStep.of(

@@ -1,9 +1,9 @@
 package io.cairn.provider.openstack;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.diagnostic.Finding;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DevicePath;
-import io.cairn.graph.InstanceSpec;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.Node;
 import io.cairn.graph.NodeName;
@@ -11,6 +11,8 @@ import io.cairn.graph.Provider;
 import io.cairn.graph.ProvisionedNode;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.provider.openstack.CloudStep.Until;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +20,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -26,16 +27,13 @@ import java.util.stream.Stream;
 public final class OpenStackCloud {
   private static final Duration LONGEST = Duration.ofMinutes(15);
 
-  /**
-   * The length of the prefix of a volume's ID that fits in a disk's serial number (virtio-blk,
-   * VIRTIO_BLK_ID_BYTES).
-   */
-  private static final int SERIAL = 20;
-
   private final Cluster cluster;
   private final Provider.OpenStack cloud;
   private final Client client;
   private final CloudFacts facts;
+
+  /** Queried on first use: most commands create no instance. */
+  private Optional<BootSource> boot = Optional.empty();
 
   private OpenStackCloud(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts) {
     this.cluster = cluster;
@@ -84,7 +82,30 @@ public final class OpenStackCloud {
    * cannot do.
    */
   public List<Task> missing() {
-    return Stream.of(steps(), former()).flatMap(List::stream).map(this::task).toList();
+    return Stream.of(steps(), ports().attach(client), former())
+        .flatMap(List::stream)
+        .map(this::task)
+        .toList();
+  }
+
+  /** Queries the cloud again. */
+  public OpenStackCloud again() {
+    return new OpenStackCloud(cluster, cloud, CloudFacts.ask(client, new ResourceNames(cluster)));
+  }
+
+  /** The warnings and notes about the existing resources. */
+  public List<Finding> findings() {
+    return Stream.of(
+            new Networks(cluster, cloud, facts).findings(),
+            ports().findings(),
+            Placement.ask(cluster, facts, client).findings(),
+            ResourceDrift.ask(cluster, cloud, facts, client).findings(declaredKey()))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private InstancePorts ports() {
+    return new InstancePorts(cluster, cloud, facts);
   }
 
   private List<CloudStep> former() {
@@ -114,7 +135,15 @@ public final class OpenStackCloud {
     }
     mustBeSound(CloudFacts.Kind.SERVER);
     mustBeSound(CloudFacts.Kind.VOLUME);
-    return planner.steps(publicKey());
+    return planner.steps(publicKey(), boot());
+  }
+
+  private BootSource boot() {
+    if (boot.isEmpty()) {
+      boot =
+          Optional.of(BootSource.ask(client, cloud, absent().stream().map(cluster::node).toList()));
+    }
+    return boot.orElseThrow();
   }
 
   /** Rejects a resource in the error state: it still exists, and blocks its own recreation. */
@@ -134,33 +163,13 @@ public final class OpenStackCloud {
   }
 
   /**
-   * Checks that the cloud has the declared image and flavors, and enough quota for the missing
-   * resources; throws {@link CloudFailure} if not.
+   * Checks that the cloud has the declared flavors and volume types, and enough quota for the
+   * missing resources; throws {@link CloudFailure} if not.
    */
   public void requireQuota() {
     List<CloudStep> steps = steps();
-    Map<String, List<String>> named = new LinkedHashMap<>();
-    for (CloudStep step : steps) {
-      if (step.makes(CloudFacts.Kind.SERVER)) {
-        named.put(step.option("--flavor"), List.of("flavor", "show", step.option("--flavor")));
-        // an image may have the same name as a flavor
-        named.put(
-            "image " + step.option("--image"), List.of("image", "show", step.option("--image")));
-      }
-    }
-    Map<String, JsonNode> known = client.askAll(named);
-    for (CloudStep step : steps) {
-      if (step.makes(CloudFacts.Kind.SERVER)) {
-        BootRequirements.require(
-            Objects.requireNonNull(known.get("image " + step.option("--image"))),
-            Objects.requireNonNull(known.get(step.option("--flavor"))));
-      }
-    }
-    QuotaDemand needs =
-        QuotaDemand.of(
-            steps,
-            new Volumes(cluster, facts).growth(),
-            flavor -> Objects.requireNonNull(known.get(flavor)));
+    CloudCatalog.require(steps, client);
+    QuotaDemand needs = QuotaDemand.of(steps, new Volumes(cluster, facts).growth(), boot()::flavor);
     List<String> lacking =
         needs.all().isEmpty() ? List.of() : ProjectQuota.ask(client, needs).lacking(needs.all());
     if (!lacking.isEmpty()) {
@@ -189,6 +198,16 @@ public final class OpenStackCloud {
     List<CloudStep> steps = steps();
     facts.unfinished().forEach(this::await);
     run(steps, listener);
+  }
+
+  /** Whether an instance lacks its port in a secondary network. */
+  public boolean lacksPorts() {
+    return !ports().attach(client).isEmpty();
+  }
+
+  /** Attaches the ports in secondary networks, after {@link #make} and the first logins. */
+  public void attachPorts(Listener listener) {
+    run(ports().attach(client), listener);
   }
 
   /** Releases the addresses that the file no longer declares, once no instance uses them. */
@@ -291,7 +310,8 @@ public final class OpenStackCloud {
                           address,
                           disks(node, names),
                           account.map(
-                              at -> at.fence(cloud.fence().orElseThrow(), server(node.name()))))));
+                              at -> at.fence(cloud.fence().orElseThrow(), server(node.name()))),
+                          ports().nics(node))));
     }
     return made;
   }
@@ -309,14 +329,14 @@ public final class OpenStackCloud {
   }
 
   private Map<String, DevicePath> disks(Node node, ResourceNames names) {
+    DiskBus bus =
+        DiskBus.ofInstance(facts.row(CloudFacts.Kind.SERVER, node.name().text()).orElseThrow());
     Map<String, DevicePath> disks = new LinkedHashMap<>();
     for (String disk : node.machine().orElseThrow().disks().keySet()) {
       facts
           .row(CloudFacts.Kind.VOLUME, names.volume(node.name(), disk))
           .map(row -> CloudFacts.text(row, "ID"))
-          .filter(id -> id.length() > SERIAL)
-          .ifPresent(
-              id -> disks.put(disk, new DevicePath(InstanceSpec.path(id.substring(0, SERIAL)))));
+          .ifPresent(id -> disks.put(disk, bus.path(id)));
     }
     return disks;
   }
@@ -324,6 +344,17 @@ public final class OpenStackCloud {
   /** The public addresses of the layers that have one. */
   public Map<LayerName, String> outside() {
     return new FloatingIpPorts(cluster, cloud, facts).outside();
+  }
+
+  /** The text of the declared public key. The default key differs between administrators. */
+  private String declaredKey() {
+    try {
+      return cloud.key().isPresent()
+          ? Files.readString(Path.of(publicKey()), StandardCharsets.ISO_8859_1)
+          : "";
+    } catch (IOException e) {
+      throw new CloudFailure(publicKey() + " cannot be read: " + e.getMessage(), e);
+    }
   }
 
   /** The declared public key file, or else the user's default one. */

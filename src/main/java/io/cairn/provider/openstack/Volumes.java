@@ -3,6 +3,7 @@ package io.cairn.provider.openstack;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.InstanceSpec;
 import io.cairn.graph.Node;
+import io.cairn.graph.VolumeSpec;
 import io.cairn.graph.unit.Size;
 import io.cairn.provider.openstack.CloudFacts.Kind;
 import io.cairn.provider.openstack.CloudStep.Until;
@@ -10,34 +11,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The data volumes of the instances. */
+/** The data and root volumes of the instances. */
 record Volumes(Cluster cluster, CloudFacts facts) {
-  private static final long GIB = 1L << 30;
+  static final long GIB = 1L << 30;
 
   void make(Node node, List<CloudStep> steps) {
     InstanceSpec machine = node.machine().orElseThrow();
     machine
         .disks()
         .forEach(
-            (disk, size) -> {
+            (disk, volume) -> {
               String name = new ResourceNames(cluster).volume(node.name(), disk);
-              long wanted = gibibytes(size);
+              long wanted = gibibytes(volume.size());
               long has =
                   facts.row(Kind.VOLUME, name).map(row -> row.path("Size").asLong()).orElse(0L);
               if (has == 0) {
-                steps.add(
-                    new CloudStep(
-                        "Create a volume of %d GiB for %s on %s"
-                            .formatted(wanted, disk, node.name()),
-                        List.of(
-                            "volume",
-                            "create",
-                            "--size",
-                            Long.toString(wanted),
-                            "--property",
-                            "cairn=" + cluster.name(),
-                            name),
-                        new Until.Status(Kind.VOLUME, name, "available")));
+                steps.add(create(name, volume, disk + " on " + node.name(), List.of()));
               } else if (has < wanted) {
                 steps.add(
                     CloudStep.of(
@@ -56,16 +45,33 @@ record Volumes(Cluster cluster, CloudFacts facts) {
             });
   }
 
+  /** Creates the volume that a new instance boots from. */
+  CloudStep root(Node node, VolumeSpec volume, String image) {
+    String name = new ResourceNames(cluster).rootVolume(node.name());
+    return create(name, volume, "the system of " + node.name(), List.of("--image", image));
+  }
+
+  private CloudStep create(String name, VolumeSpec volume, String purpose, List<String> source) {
+    long size = gibibytes(volume.size());
+    List<String> command =
+        new ArrayList<>(List.of("volume", "create", "--size", Long.toString(size)));
+    volume.type().ifPresent(type -> command.addAll(List.of("--type", type)));
+    command.addAll(source);
+    command.addAll(List.of("--property", "cairn=" + cluster.name(), name));
+    return new CloudStep(
+        "Create a volume of %d GiB%s for %s"
+            .formatted(size, volume.type().map(type -> " (" + type + ")").orElse(""), purpose),
+        command,
+        new Until.Status(Kind.VOLUME, name, "available"));
+  }
+
   /** Rounds up, since volume sizes are whole GiB. */
   static long gibibytes(Size size) {
     return Math.ceilDiv(size.bytes(), GIB);
   }
 
-  /** Attaches the volumes. The instance is found by its port, whose name is the cluster's own. */
   void attach(Node node, Client client, List<CloudStep> steps) {
-    String server =
-        client.output(
-            "port show -f value -c device_id " + new ResourceNames(cluster).port(node.name()));
+    String server = new ResourceNames(cluster).instanceId(node.name(), client);
     for (String disk : node.machine().orElseThrow().disks().keySet()) {
       String volume = new ResourceNames(cluster).volume(node.name(), disk);
       if (!facts.isAttached(volume, node.name())) {
@@ -86,12 +92,12 @@ record Volumes(Cluster cluster, CloudFacts facts) {
           .orElseThrow()
           .disks()
           .forEach(
-              (disk, size) -> {
+              (disk, volume) -> {
                 String name = new ResourceNames(cluster).volume(node.name(), disk);
                 facts
                     .row(Kind.VOLUME, name)
                     .map(row -> row.path("Size").asLong())
-                    .filter(has -> has > gibibytes(size))
+                    .filter(has -> has > gibibytes(volume.size()))
                     .ifPresent(
                         has -> larger.add("%s of %s has %d GiB".formatted(disk, node.name(), has)));
               });
@@ -103,8 +109,8 @@ record Volumes(Cluster cluster, CloudFacts facts) {
   long growth() {
     long growth = 0;
     for (Node node : CloudPlanner.machines(cluster)) {
-      for (Map.Entry<String, Size> disk : node.machine().orElseThrow().disks().entrySet()) {
-        long wanted = gibibytes(disk.getValue());
+      for (Map.Entry<String, VolumeSpec> disk : node.machine().orElseThrow().disks().entrySet()) {
+        long wanted = gibibytes(disk.getValue().size());
         growth +=
             facts
                 .row(Kind.VOLUME, new ResourceNames(cluster).volume(node.name(), disk.getKey()))
