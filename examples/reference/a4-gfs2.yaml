@@ -12,8 +12,8 @@ nodes:
   drbd1: { address: 172.16.16.3, disks: { drbd1: 2G } }
 
 networks:
-  lan:   { subnet: 10.1.0.0/24, interface: eth0 }
-  drbd0: { subnet: 172.16.16.0/24, interface: eth1 }
+  lan:   { subnet: 10.1.0.0/24, interface: ens3 }
+  drbd0: { subnet: 172.16.16.0/24, interface: repl0 }
 
 layers:
   part: { type: partition, over: { drbd0: /dev/disk/by-id/virtio-drbd0, drbd1: /dev/disk/by-id/virtio-drbd1 }, size: 1G }

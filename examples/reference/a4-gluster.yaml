@@ -16,8 +16,8 @@ nodes:
   webHead1:   { flavor: m1.small }
 
 networks:
-  storageClients:    { subnet: 192.168.50.0/24, interface: eth0 }
-  storageManagement: { subnet: 192.168.25.0/24, interface: eth1, nodes: [gluster-00, gluster-01, gluster-02, gluster-03] }
+  storageClients:    { subnet: 192.168.50.0/24, interface: ens3 }
+  storageManagement: { subnet: 192.168.25.0/24, interface: storage0, nodes: [gluster-00, gluster-01, gluster-02, gluster-03] }
 
 layers:
   xvdg1:       { type: partition, over: /dev/disk/by-id/virtio-glusterbrick, nodes: [gluster-00, gluster-01, gluster-02, gluster-03] }
