@@ -163,15 +163,9 @@ public final class CloudInstances {
     for (OpenStackCloud.Task task : tasks) {
       frontend.reporter().say("  %s  [cloud] %s".formatted(task.mark(), task.says()));
       if (commands) {
-        frontend.reporter().say("       " + line(task.command()));
+        frontend.reporter().say("       " + task.line());
       }
     }
-  }
-
-  private static String line(List<String> command) {
-    return command.stream()
-        .map(word -> word.contains("$(") ? "\"" + word + "\"" : Shell.quote(word))
-        .collect(Collectors.joining(" "));
   }
 
   /**
@@ -261,7 +255,7 @@ public final class CloudInstances {
     @Override
     public void begins(OpenStackCloud.Task task) {
       reporter.progress("  … cloud: " + task.says());
-      journal.began("cloud", task.says(), line(task.command()));
+      journal.began("cloud", task.says(), task.line());
     }
 
     @Override

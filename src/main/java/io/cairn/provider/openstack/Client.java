@@ -4,7 +4,9 @@ import static io.cairn.shell.Jackson.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.shell.Shell;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -22,7 +25,12 @@ import java.util.stream.Stream;
  * @param cloud the name in clouds.yaml
  */
 record Client(String cloud) {
-  private static final String OUTPUT = "$(";
+  /** Marks shell syntax in an argument; the cluster file cannot contain this character. */
+  private static final String SYNTAX = "\0";
+
+  private static final String OUTPUT = SYNTAX + "$(";
+  private static final String FILE = SYNTAX + "<(printf '";
+  private static final String FILE_END = "')";
 
   /** The number of concurrent clients; each takes a second to start. */
   private static final int AT_ONCE = 4;
@@ -32,14 +40,55 @@ record Client(String cloud) {
     return Stream.concat(Stream.of("openstack", "--os-cloud", cloud), command.stream()).toList();
   }
 
+  /** The arguments as they are shown. */
+  static List<String> shown(List<String> command) {
+    return command.stream().map(word -> word.replace(SYNTAX, "")).toList();
+  }
+
+  /** The whole command line as text for bash. */
+  String line(List<String> command) {
+    return argv(command).stream().map(Client::quoted).collect(Collectors.joining(" "));
+  }
+
+  private static String quoted(String word) {
+    String text = word.replace(SYNTAX, "");
+    if (word.startsWith(FILE)) {
+      return text;
+    }
+    return word.contains(OUTPUT) ? '"' + text + '"' : Shell.quote(word);
+  }
+
   /** The output of another call, as a command substitution of the shell. */
   String output(String command) {
     return OUTPUT + String.join(" ", argv(List.of())) + " " + command + ")";
   }
 
+  /** A file with these lines, as a process substitution of the shell. Only one per command. */
+  static String file(String... lines) {
+    return FILE + String.join("\\n", lines) + "\\n" + FILE_END;
+  }
+
+  /** The content of the command's {@link #file}. */
+  static String input(List<String> command) {
+    return command.stream()
+        .filter(word -> word.startsWith(FILE))
+        .map(word -> word.substring(FILE.length(), word.length() - FILE_END.length()))
+        .findFirst()
+        .orElse("")
+        .replace("\\n", "\n");
+  }
+
+  /** The ID of the project that the credentials are for. */
+  String project() {
+    return run(List.of("token", "issue", "-f", "value", "-c", "project_id")).strip();
+  }
+
   private String expanded(String word) {
+    if (word.startsWith(FILE)) {
+      return "/dev/stdin";
+    }
     int from = word.indexOf(OUTPUT);
-    if (from < 0 || !word.endsWith(")")) {
+    if (from < 0) {
       return word;
     }
     String inner = word.substring(from + OUTPUT.length(), word.length() - 1);
@@ -56,7 +105,9 @@ record Client(String cloud) {
     List<String> argv = argv(command).stream().map(this::expanded).toList();
     try {
       Process process = new ProcessBuilder(argv).start();
-      process.getOutputStream().close();
+      try (OutputStream stdin = process.getOutputStream()) {
+        stdin.write(input(command).getBytes(StandardCharsets.UTF_8));
+      }
       CompletableFuture<String> errors =
           CompletableFuture.supplyAsync(
               () -> {

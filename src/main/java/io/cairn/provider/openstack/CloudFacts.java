@@ -78,8 +78,18 @@ record CloudFacts(
       return List.of(word.split(" "));
     }
 
-    private List<String> listing() {
-      return List.of((word + " " + listing).split(" "));
+    /**
+     * Neutron lists the resources of all projects to a user with the admin role (neutron_lib,
+     * model_query_scope_is_project), and another project may have a cluster of the same name.
+     */
+    List<String> listing(String project) {
+      String scope =
+          switch (this) {
+            case NETWORK, SUBNET, ROUTER, SECURITY_GROUP, PORT, FLOATING_IP ->
+                " --project " + project;
+            case KEY, SERVER_GROUP, VOLUME, SERVER -> "";
+          };
+      return List.of((word + " " + listing + scope).split(" "));
     }
   }
 
@@ -93,8 +103,9 @@ record CloudFacts(
   static CloudFacts ask(Client client, ResourceNames names) {
     Map<Kind, Map<String, JsonNode>> rows = new EnumMap<>(Kind.class);
     Map<Kind, List<String>> listings = new EnumMap<>(Kind.class);
+    String project = client.project();
     for (Kind kind : Kind.values()) {
-      listings.put(kind, kind.listing());
+      listings.put(kind, kind.listing(project));
     }
     client.askAll(listings).forEach((kind, answer) -> rows.put(kind, own(kind, answer, names)));
     boolean isRouted =
@@ -127,11 +138,18 @@ record CloudFacts(
     return queries;
   }
 
-  private static Map<String, JsonNode> own(Kind kind, JsonNode list, ResourceNames names) {
+  /** Refuses to choose between two volumes or instances, such as one and its restored backup. */
+  static Map<String, JsonNode> own(Kind kind, JsonNode list, ResourceNames names) {
     Map<String, JsonNode> own = new LinkedHashMap<>();
     for (JsonNode row : list) {
       if (names.isOwn(kind, row)) {
-        own.put(text(row, kind == Kind.FLOATING_IP ? "ID" : "Name"), row);
+        String name = text(row, kind == Kind.FLOATING_IP ? "ID" : "Name");
+        JsonNode other = own.put(name, row);
+        if (other != null && (kind == Kind.VOLUME || kind == Kind.SERVER)) {
+          throw new CloudFailure(
+              "the %ss %s and %s are both called %s. Remove the property from the one that is not the cluster's: openstack %1$s unset --property cairn ID"
+                  .formatted(kind.word, text(other, "ID"), text(row, "ID"), name));
+        }
       }
     }
     return own;
@@ -220,10 +238,18 @@ record CloudFacts(
     return rules.stream()
         .filter(rule -> text(rule, "Direction").equals("ingress"))
         .filter(rule -> text(rule, "IP Protocol").equals(protocol))
-        .filter(rule -> text(rule, "Port Range").equals(range))
+        .filter(rule -> portRange(rule).equals(range))
         .filter(rule -> text(rule, "Remote Security Group").isEmpty())
         .filter(rule -> text(rule, "Remote Address Group").isEmpty())
         .toList();
+  }
+
+  /** Neutron stores the range of all TCP or UDP ports as none (db/securitygroups_db.py). */
+  private static String portRange(JsonNode rule) {
+    String range = text(rule, "Port Range");
+    return range.isEmpty() && Set.of("tcp", "udp").contains(text(rule, "IP Protocol"))
+        ? "1:65535"
+        : range;
   }
 
   /** The resources that an interrupted command started and that the cloud is still building. */

@@ -95,7 +95,7 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
     List<String> command = new ArrayList<>(List.of("server", "create"));
     command.addAll(source);
     command.addAll(List.of("--flavor", cloud.flavorOf(node), "--port", names().port(node.name())));
-    command.addAll(List.of("--key-name", all));
+    command.addAll(List.of("--key-name", all, "--user-data", userData(node.name())));
     command.addAll(
         List.of("--hint", "group=" + client.output("server group show -f value -c id " + all)));
     command.addAll(List.of("--property", "cairn=" + cluster.name()));
@@ -109,6 +109,18 @@ record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts,
         "Start %s, %s with %s".formatted(node.name(), cloud.flavorOf(node), system),
         command,
         new Until.Status(Kind.SERVER, node.name().text(), "ACTIVE"));
+  }
+
+  /**
+   * Nova would lower-case the host name and replace its dots (nova/utils.py, sanitize_hostname),
+   * and an image may have cloud-init rewrite /etc/hosts at every boot (cc_update_etc_hosts.py).
+   */
+  private static String userData(NodeName node) {
+    return Client.file(
+        "#cloud-config",
+        "hostname: \"" + node + '"',
+        "fqdn: \"" + node + '"',
+        "manage_etc_hosts: false");
   }
 
   private void publicAddress(Node node, List<CloudStep> steps) {

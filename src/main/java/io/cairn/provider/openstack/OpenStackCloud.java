@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -61,8 +62,9 @@ public final class OpenStackCloud {
    * An operation in the cloud, with its description and command.
    *
    * @param mark the plan symbol: {@code +} creates, {@code ~} changes, {@code -} deletes
+   * @param line the command as text for bash
    */
-  public record Task(String mark, String says, List<String> command) {
+  public record Task(String mark, String says, List<String> command, String line) {
     public Task {
       command = List.copyOf(command);
     }
@@ -118,7 +120,11 @@ public final class OpenStackCloud {
   }
 
   private Task task(CloudStep step) {
-    return new Task(step.mark(), step.says(), client.argv(step.command()));
+    return new Task(
+        step.mark(),
+        step.says(),
+        Client.shown(client.argv(step.command())),
+        client.line(step.command()));
   }
 
   private CloudPlanner planner() {
@@ -149,6 +155,11 @@ public final class OpenStackCloud {
   /** Rejects a resource in the error state: it still exists, and blocks its own recreation. */
   private void mustBeSound(CloudFacts.Kind kind) {
     for (JsonNode row : facts.all(kind)) {
+      if (CloudFacts.text(row, "Status").equals("error_extending")) {
+        throw new CloudFailure(
+            "the cloud could not enlarge %s, which keeps its data. Ask the cloud's operator to reset the volume's state."
+                .formatted(CloudFacts.text(row, "Name")));
+      }
       if (CloudFacts.text(row, "Status").equalsIgnoreCase("error")) {
         String name = CloudFacts.text(row, "Name");
         String command = String.join(" ", client.argv(kind.words()));
@@ -268,7 +279,8 @@ public final class OpenStackCloud {
       if (status.equals(wanted.status())) {
         return;
       }
-      if (status.equalsIgnoreCase("error")) {
+      // such as error_extending (cinder/volume/manager.py)
+      if (status.toLowerCase(Locale.ROOT).startsWith("error")) {
         throw new CloudFailure(
             "%s is in the state %s. For the cause, run: openstack --os-cloud %s %s show %s"
                 .formatted(

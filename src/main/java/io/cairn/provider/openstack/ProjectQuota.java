@@ -38,8 +38,7 @@ record ProjectQuota(Map<String, Long> limits, Map<String, Long> used) {
 
   /** Queries the quota. The client reports no usage for Neutron, so its resources are listed. */
   static ProjectQuota ask(Client client, QuotaDemand needs) {
-    String project =
-        client.run(List.of("token", "issue", "-f", "value", "-c", "project_id")).strip();
+    String project = client.project();
     Map<String, List<String>> questions = new LinkedHashMap<>();
     questions.put("limits", List.of("quota", "show"));
     questions.put("used", List.of("limits", "show", "--absolute"));

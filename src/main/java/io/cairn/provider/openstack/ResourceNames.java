@@ -87,15 +87,17 @@ record ResourceNames(Cluster cluster) {
 
   /**
    * Whether the resource belongs to this cluster. A volume's name is not enough, since another
-   * cluster's name may have this one's as a prefix.
+   * cluster's name may have this one's as a prefix. Nor is its property: a volume that is restored
+   * from a backup inherits that (cinder/backup/driver.py), and one that was renamed is to be kept.
    */
   boolean isOwn(Kind kind, JsonNode row) {
     String name = CloudFacts.text(row, "Name");
+    boolean isMarked = row.path("Properties").path("cairn").asText().equals(cluster.name().text());
     return switch (kind) {
       case NETWORK, SUBNET -> name.equals(all()) || isSecondary(name);
       case KEY, ROUTER, SECURITY_GROUP, SERVER_GROUP -> name.equals(all());
-      case VOLUME, SERVER ->
-          row.path("Properties").path("cairn").asText().equals(cluster.name().text());
+      case VOLUME -> isMarked && name.startsWith(all() + "-");
+      case SERVER -> isMarked;
       case PORT, FLOATING_IP -> row.path("Tags").toString().contains('"' + all() + '"');
     };
   }

@@ -29,18 +29,23 @@ record Volumes(Cluster cluster, CloudFacts facts) {
                 steps.add(create(name, volume, disk + " on " + node.name(), List.of()));
               } else if (has < wanted) {
                 steps.add(
-                    CloudStep.of(
+                    new CloudStep(
                         "Enlarge %s on %s from %d to %d GiB"
                             .formatted(disk, node.name(), has, wanted),
                         // extending an attached volume needs this version (Cinder, API
                         // microversions)
-                        "--os-volume-api-version",
-                        "3.42",
-                        "volume",
-                        "set",
-                        "--size",
-                        Long.toString(wanted),
-                        name));
+                        List.of(
+                            "--os-volume-api-version",
+                            "3.42",
+                            "volume",
+                            "set",
+                            "--size",
+                            Long.toString(wanted),
+                            name),
+                        new Until.Status(
+                            Kind.VOLUME,
+                            name,
+                            facts.isAttached(name, node.name()) ? "in-use" : "available")));
               }
             });
   }

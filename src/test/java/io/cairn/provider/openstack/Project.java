@@ -101,7 +101,7 @@ final class Project {
   }
 
   static List<String> commands(List<CloudStep> steps) {
-    return steps.stream().map(step -> String.join(" ", step.command())).toList();
+    return steps.stream().map(step -> String.join(" ", Client.shown(step.command()))).toList();
   }
 
   static List<String> lines(List<Finding> findings) {
