@@ -1,7 +1,7 @@
 # A4 with GlusterFS: four cloud instances store a 2 x 2 volume, and heal it over a network of their own. Two web heads
 # serve it. Manual: docs/reference-systems.md
 #
-# With two replicas, a pair's files are read-only while its first server is down (GL-01): Cairn prefers that to a split brain.
+# With two replicas, a pair's files are unavailable while its first server is down (GL-01): Cairn prefers that to a split brain.
 cluster: webheads
 
 provider:

@@ -78,6 +78,11 @@ final class MountUnit {
     if (layer.format() == FileSystemFormat.GFS2) {
       text.append("Requires=dlm.service\nAfter=dlm.service\n");
     }
+    // glusterd does not start a brick whose directory is missing, and does not try again
+    // (glusterd-utils.c, glusterd_brick_start); with nofail, nothing else waits for this mount
+    if (cluster.above(layer).stream().anyMatch(Layer.GlusterVolume.class::isInstance)) {
+      text.append("Before=glusterd.service\n");
+    }
     if (use == Use.HELD) {
       text.append(HELD);
     }

@@ -102,7 +102,9 @@ record BrickPlanner(Layer.GlusterVolume layer, Context context, NodeName told, V
     return step(
             "replace-brick",
             "Use %s instead of %s".formatted(change.by(), change.old()),
-            "as declared; the new brick is healed from its replicas")
+            layer.replica() == 2
+                ? "as declared; if the old brick is unreachable, writes that its replica has missed stay only on its disk"
+                : "as declared; the new brick is healed from its replicas")
         .mark(PlanSymbol.CHANGE)
         // writes that only an unreachable old brick has leave the volume
         .effect(Effect.DESTRUCTIVE)
@@ -173,6 +175,7 @@ record BrickPlanner(Layer.GlusterVolume layer, Context context, NodeName told, V
         Step.layer(layer.name(), verb, told)
             .says(says, why)
             .needs(VolumePlanner.pool(layer))
+            .needs(bricks().areReachable())
             .provides(VolumePlanner.asDeclared(layer));
     for (NodeName node : beginning()) {
       step.needs(VolumePlanner.server(node), VolumePlanner.directory(layer, node))

@@ -1,6 +1,7 @@
 package io.cairn.engine.gluster;
 
 import io.cairn.engine.Context;
+import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.HostNames;
@@ -134,6 +135,13 @@ record Bricks(Layer.GlusterVolume volume, Cluster cluster) {
     SequencedSet<NodeName> nodes = new LinkedHashSet<>(nodes());
     nodes.addAll(volume.clients());
     return nodes;
+  }
+
+  /** Holds once all brick nodes and clients resolve and admit each other. */
+  List<Condition> areReachable() {
+    return talking().stream()
+        .flatMap(node -> Stream.of(Condition.node("hosts", node), Condition.node("network", node)))
+        .toList();
   }
 
   /**

@@ -15,6 +15,7 @@ import io.cairn.graph.NodeName;
 import io.cairn.shell.Reply;
 import io.cairn.shell.Script;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
@@ -46,6 +47,12 @@ record TlsKey(Context context) {
 
   /** The brick nodes and clients of encrypted volumes. */
   static SequencedSet<NodeName> nodes(Cluster cluster) {
+    return cluster.derived().of(Holders.class, "", () -> holders(cluster)).nodes();
+  }
+
+  private record Holders(SequencedSet<NodeName> nodes) {}
+
+  private static Holders holders(Cluster cluster) {
     SequencedSet<NodeName> nodes = new TreeSet<>();
     for (Layer layer : cluster.bottomUp()) {
       if (layer instanceof Layer.GlusterVolume volume && volume.isEncrypted()) {
@@ -53,7 +60,7 @@ record TlsKey(Context context) {
         nodes.addAll(volume.clients());
       }
     }
-    return nodes;
+    return new Holders(Collections.unmodifiableSequencedSet(nodes));
   }
 
   static Probe probe() {

@@ -143,6 +143,7 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
                       waited=$((waited + 1)); sleep 1
                     done"""
                         .formatted(nodes.size())))
+            .needs(bricks().areReachable())
             .provides(pool(layer));
     nodes.forEach(node -> step.needs(server(node)));
     return Optional.of(step.build());

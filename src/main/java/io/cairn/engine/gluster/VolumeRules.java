@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 
 /** The rules for problems of a volume. */
 record VolumeRules(Layer.GlusterVolume layer, Context context) {
-  /** The findings that follow from the cluster file alone. */
+  /**
+   * The findings that follow from the cluster file alone. Without quorum, reads fail too
+   * (xlators/cluster/afr/src/afr-read-txn.c).
+   */
   static List<Finding> of(Layer.GlusterVolume layer, Cluster cluster) {
     return layer.replica() == 2
         ? List.of(
@@ -25,7 +28,7 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
                 .at(Location.of(layer.volume()))
                 .saw("replica: 2", "a third replica, or an arbiter")
                 .because(
-                    "While the first of two bricks is down, its files are read-only; otherwise a split brain would be possible.",
+                    "While the first of two bricks is down, its files can be neither read nor written; otherwise a split brain would be possible.",
                     "Write 'replica: 3'. With 'arbiter: true', every third brick stores only names and metadata."))
         : List.of();
   }

@@ -41,7 +41,7 @@ record GlusterOutage(Baseline baseline, Layer.GlusterVolume volume) {
           Outcome.STOPS,
           "The replica set of "
               + FailureWords.joined(set.nodes())
-              + " loses quorum, and accepts no writes.");
+              + " loses quorum, and its files are unavailable.");
     }
     if (set.nodes().stream().anyMatch(node -> baseline.health(volume, node) == Health.BUSY)) {
       return new Consequence(
