@@ -1,5 +1,6 @@
 # A3: Xen guests on LVM on DRBD, at two sites with one NIC each. The standby takes over by itself, stops its own work meanwhile,
-# and gives the guests back. After the first `cairn apply` has installed Xen, reboot both servers. Manual: docs/reference-systems.md
+# and gives the guests back. After the first `cairn apply` has installed Xen, reboot both servers, and apply again.
+# Manual: docs/reference-systems.md
 #
 # The design takes over without fencing, so a cut WAN link starts the guests at both sites. Here a witness at a third site decides,
 # and the server that loses its vote resets itself by its watchdog. To simulate the link in the lab:
@@ -34,6 +35,8 @@ layers:
         content: |
           [Service]
           ExecStart=/bin/sh -c 'while sleep 60; do date >> /srv/scratch/work; done'
+          [Install]
+          WantedBy=multi-user.target
 
 failover: automatic
 witness: witness

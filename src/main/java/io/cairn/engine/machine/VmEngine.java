@@ -80,6 +80,16 @@ public final class VmEngine implements Activatable, Workload, Quiescable, Monito
   }
 
   @Override
+  public boolean awaitsReboot(Layer layer, NodeName node, Context context) {
+    Layer.Machine machine = machine(layer);
+    return context
+        .facts(node)
+        .filter(
+            facts -> !Hypervisor.of(machine, context.cluster()).isReady(VmFacts.of(machine, facts)))
+        .isPresent();
+  }
+
+  @Override
   public List<Probe> probes(Cluster cluster, NodeName node) {
     return VmProbes.of(cluster, node);
   }

@@ -145,7 +145,8 @@ final class VmRules {
             layer.name() + " cannot run there.",
             "Once `cairn apply` has installed Xen, reboot "
                 + node
-                + ". Debian's boot loader then boots Xen, and the VM starts.");
+                + ". Debian's boot loader then boots Xen, and the VM starts."
+                + " With automatic failover, run `cairn apply` again afterwards.");
   }
 
   private static Finding withoutHvm(Layer.Machine layer, NodeName node) {

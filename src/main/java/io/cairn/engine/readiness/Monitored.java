@@ -1,5 +1,6 @@
 package io.cairn.engine.readiness;
 
+import io.cairn.engine.Context;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
@@ -11,4 +12,9 @@ public interface Monitored {
    * That node's check for a layer that this engine owns; empty if its unit's state is sufficient.
    */
   Optional<HealthCheck> healthCheck(Layer layer, NodeName node, Cluster cluster);
+
+  /** Whether the layer can start on that node only after the node has been rebooted. */
+  default boolean awaitsReboot(Layer layer, NodeName node, Context context) {
+    return false;
+  }
 }
