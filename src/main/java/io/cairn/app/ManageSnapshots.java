@@ -46,7 +46,7 @@ public record ManageSnapshots(Invocation invocation, boolean isDryRun) {
         layer,
         new Approval.Named(layer, invocation.yes(), destroy),
         (all, of) -> {
-          refusePartialRestore(of, all.cluster());
+          PartialRestore.refuse(of, all.cluster());
           return all.restore(of, snapshotName(name));
         });
   }
@@ -69,18 +69,6 @@ public record ManageSnapshots(Invocation invocation, boolean isDryRun) {
       }
     }
     return answer;
-  }
-
-  /** A restore ends by starting the service, which would then run on old and new data. */
-  static void refusePartialRestore(Layer layer, Cluster cluster) {
-    Layer service = cluster.servicesPartlyOver(layer).stream().findFirst().orElse(null);
-    if (service != null) {
-      throw UserException.refused(
-          "%s has data on several DRBD resources, and would start after only a part of it is restored."
-              .formatted(service.name()),
-          "Run 'cairn destroy %1$s', which keeps its data, and take %1$s out of the cluster file. Restore each part, then declare %1$s again and apply."
-              .formatted(service.name()));
-    }
   }
 
   static SnapshotName snapshotName(String text) {

@@ -48,7 +48,7 @@ public record RestoreBackup(Invocation invocation, String id) {
   /** Restores in place. If a disk is overwritten, {@code destroy} must name the layer. */
   public Result inPlace(String name, List<String> destroy) {
     try (Session session = invocation.changing("cairn backup restore " + name)) {
-      ManageSnapshots.refusePartialRestore(session.layer(name), session.cluster());
+      PartialRestore.refuse(session.layer(name), session.cluster());
       BackupRepository repository = BackupRepository.of(session);
       Context context = session.survey();
       if (id.equals("latest")) {

@@ -36,6 +36,9 @@ final class Kernel {
   /** Addresses that a unit has added, each with its prefix, and on which device. */
   final Map<String, String> added = new TreeMap<>();
 
+  /** The answer to every search in the kernel log; only tests write it. */
+  String log = "";
+
   Kernel(String bootId) {
     this.bootId = bootId;
   }

@@ -99,6 +99,18 @@ final class ResourceGroupTest {
   }
 
   @Test
+  void aFailoverNeedsNoConsentIfBothResourcesLostThePeerTogether() {
+    try (Scenario scenario = applied(FILE)) {
+      World world = scenario.world();
+      world.switchOff(world.server("n1"));
+      world.server("n2").kernel().log =
+          "2026-01-01T00:00:00+00:00 n2 kernel: conn( Connected -> NetworkFailure )\n";
+      succeeds(type(scenario, "failover", "data", "n2", "--yes", "--dead", "n1"));
+      runsOn(scenario, "n2");
+    }
+  }
+
+  @Test
   void aFailedMoveRollsBothResourcesBack() {
     try (Scenario scenario = applied(FILE)) {
       scenario.byHand("n2", unit("Type=oneshot\\nExecStart=/bin/false"));
@@ -218,8 +230,26 @@ final class ResourceGroupTest {
       assertThat(operator.lines()).anyMatch(line -> line.contains("snapshot covers only wal"));
       assertThat(type(scenario, "snapshot", "restore", "wal", "now", "--yes").toString())
           .contains("would start after only a part of it is restored");
+      assertThat(type(scenario, "backup", "restore", "wal", "--in-place", "--yes").toString())
+          .contains("would start after only a part of it is restored");
       assertThat(type(scenario, "destroy", "r1", "--dry-run").toString())
           .contains("r1 cannot be destroyed alone");
+    }
+  }
+
+  /** The steps that the refusal of a partial restore advises. */
+  @Test
+  void theServiceCanBeTakenOutForARestoreAndDeclaredAgain() throws IOException {
+    try (Scenario scenario = applied(FILE)) {
+      succeeds(type(scenario, "destroy", "db", "--yes", "--destroy", "db"));
+      Files.writeString(file, STORAGE);
+      assertThat(type(scenario, "snapshot", "restore", "wal", "absent", "--yes").toString())
+          .contains("absent")
+          .doesNotContain("only a part");
+      Files.writeString(file, FILE);
+      succeeds(type(scenario, "apply", "--yes"));
+      runsOn(scenario, "n1");
+      scenario.mustBeWhole();
     }
   }
 

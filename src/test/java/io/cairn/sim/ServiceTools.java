@@ -15,7 +15,9 @@ final class ServiceTools {
 
   static void add(Map<String, Tool> tools) {
     tools.put("systemctl", ServiceTools::systemctl);
-    tools.put("journalctl", _ -> Answer.ok());
+    tools.put(
+        "journalctl",
+        call -> Answer.out(call.arguments().contains("--dmesg") ? call.server().kernel().log : ""));
     tools.put("logger", _ -> Answer.ok());
     tools.put("systemd-run", ServiceTools::run);
   }
