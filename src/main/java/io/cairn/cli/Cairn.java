@@ -135,6 +135,11 @@ public final class Cairn implements Callable<Integer>, RootCommand {
 
   /** Runs one command and ends the process with its exit code. */
   public static void main(String[] args) {
+    // loading picocli would take most of the time
+    if (args.length == 1 && args[0].equals("--version")) {
+      System.out.println(Version.line());
+      return;
+    }
     System.exit(run(AppContext.real(Terminal::secret), args));
   }
 
@@ -148,9 +153,6 @@ public final class Cairn implements Callable<Integer>, RootCommand {
    * longer than most of them take to run.
    */
   private static List<Class<?>> needed(String... args) {
-    if (args.length == 1 && args[0].equals("--version")) {
-      return List.of();
-    }
     return COMMANDS.stream()
         .filter(
             type -> args.length > 0 && type.getSimpleName().equalsIgnoreCase(args[0] + "Command"))

@@ -13,11 +13,12 @@ public record Engines(List<Engine> all) {
 
   /** The engine that owns the layer. */
   public LayerEngine of(Layer layer) {
-    return implementing(LayerEngine.class)
-        .filter(engine -> engine.owns(layer))
-        .findFirst()
-        .orElseThrow(
-            () -> new IllegalStateException("This is a bug in Cairn: no engine owns " + layer));
+    for (Engine engine : all) {
+      if (engine instanceof LayerEngine owner && owner.owns(layer)) {
+        return owner;
+      }
+    }
+    throw new IllegalStateException("This is a bug in Cairn: no engine owns " + layer);
   }
 
   /** The engine that owns the layer, if it implements that interface. */

@@ -1,11 +1,12 @@
 package io.cairn.shell;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * A shell template with named parameters, written {@code @name@}.
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 public record Script(String template, Map<String, String> values) {
   private static final Pattern PARAMETER = Pattern.compile("@([a-z][a-zA-Z0-9]*)@");
   private static final Pattern SOURCE_COMMENT = Pattern.compile("(?m)^ *(?:##|# shellcheck ).*\n");
+  private static final Map<String, Script> RESOURCES = new ConcurrentHashMap<>();
 
   public Script {
     values = Map.copyOf(values);
@@ -28,12 +30,15 @@ public record Script(String template, Map<String, String> values) {
 
   /** The template that is a resource in the package of that class. */
   public static Script resource(Class<?> owner, String name) {
-    return of(SOURCE_COMMENT.matcher(Shell.resource(owner, name)).replaceAll(""));
+    return RESOURCES.computeIfAbsent(
+        owner.getPackageName() + "/" + name,
+        _ -> of(SOURCE_COMMENT.matcher(Shell.resource(owner, name)).replaceAll("")));
   }
 
   /** The template without the newline that ends its file, for use inside a longer script. */
   public Script withoutFinalNewline() {
-    return new Script(template.replaceFirst("\n\\z", ""), values);
+    return new Script(
+        template.endsWith("\n") ? template.substring(0, template.length() - 1) : template, values);
   }
 
   /** Sets a parameter to one shell word, quoted if necessary. */
@@ -50,18 +55,24 @@ public record Script(String template, Map<String, String> values) {
 
   /** The script; exactly the template's parameters must be set. */
   public String text() {
-    Set<String> parameters =
-        PARAMETER
-            .matcher(template)
-            .results()
-            .map(found -> found.group(1))
-            .collect(Collectors.toSet());
+    Set<String> parameters = new HashSet<>();
+    StringBuilder text = new StringBuilder();
+    Matcher parameter = PARAMETER.matcher(template);
+    int copied = 0;
+    // indexOf is many times faster than the matcher's own search
+    for (int at = template.indexOf('@');
+        at >= 0;
+        at = template.indexOf('@', Math.max(at + 1, copied))) {
+      if (parameter.region(at, template.length()).lookingAt()) {
+        parameters.add(parameter.group(1));
+        text.append(template, copied, at).append(values.get(parameter.group(1)));
+        copied = parameter.end();
+      }
+    }
     if (!parameters.equals(values.keySet())) {
       throw new IllegalStateException(
           "This is a bug in Cairn: a script takes " + parameters + ", and got " + values.keySet());
     }
-    return PARAMETER
-        .matcher(template)
-        .replaceAll(found -> Matcher.quoteReplacement(values.get(found.group(1))));
+    return text.append(template, copied, template.length()).toString();
   }
 }

@@ -7,7 +7,12 @@ import picocli.CommandLine.IVersionProvider;
 public final class Version implements IVersionProvider {
   @Override
   public String[] getVersion() {
-    return new String[] {"cairn " + text()};
+    return new String[] {line()};
+  }
+
+  /** The output of {@code --version}. */
+  public static String line() {
+    return "cairn " + text();
   }
 
   static String text() {

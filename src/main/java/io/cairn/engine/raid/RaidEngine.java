@@ -18,7 +18,9 @@ import io.cairn.graph.NodeName;
 import io.cairn.graph.unit.Size;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The engine for arrays of the md driver. */
 public final class RaidEngine implements BlockProvider {
@@ -132,17 +134,15 @@ public final class RaidEngine implements BlockProvider {
   }
 
   private static List<ForeignArrays> others(Context context) {
-    List<RaidView> views = views(context);
+    Map<NodeName, List<RaidView>> views =
+        views(context).stream().collect(Collectors.groupingBy(RaidView::node));
     return context.onEachNode(
         node ->
             context.facts(node).stream()
                 .map(
                     facts ->
                         new ForeignArrays(
-                            node,
-                            views.stream().filter(view -> view.node().equals(node)).toList(),
-                            facts,
-                            context.cluster()))
+                            node, views.getOrDefault(node, List.of()), facts, context.cluster()))
                 .toList());
   }
 

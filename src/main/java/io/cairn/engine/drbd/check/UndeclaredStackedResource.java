@@ -31,6 +31,7 @@ final class UndeclaredStackedResource {
       for (ResourceFile file : on.facts().files()) {
         // few files name the device, so only those are parsed into sections
         if (file.effective().contains(device)
+            && !file.resources().equals(List.of(view.name().text()))
             && !declared.containsAll(file.resources())
             && isDisk(device, on, file)) {
           return Optional.of(finding(view, on, file));
