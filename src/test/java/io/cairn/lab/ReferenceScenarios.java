@@ -54,9 +54,13 @@ final class ReferenceScenarios {
     assertThat(inside(lab, "livenode7", "my-container", "cat /root/state")).isEqualTo("kept\n");
   }
 
-  /** The standby takes the database's container over, and gives it back. */
+  /** The database is backed up; the standby takes its container over, and gives it back. */
   static void a2(ReferenceSystem lab) throws IOException {
-    up(lab);
+    lab.program().cairn("lab", "up").exits(0);
+    BackupPlace.letIn(lab.program(), "vault");
+    lab.program().cairn("backup", "run", "--lab").exits(0);
+    lab.assertSettled();
+    inside(lab, "node1", "mysql", "grep -q 'Dump completed' /var/backups/all.sql");
     restores(lab, "mysql", "node1", "mysql");
     lab.power("off", List.of("node1"));
     lab.run("failover", "mysql", "node2");
@@ -73,8 +77,9 @@ final class ReferenceScenarios {
   static void a3(ReferenceSystem lab) throws IOException {
     String guests = "xl list web1 > /dev/null 2>&1 && xl list web2 > /dev/null 2>&1";
     String busy = "systemctl is-active --quiet busy.service";
-    assertThat(lab.program().cairn("lab", "up").text()).contains("KVM-05");
-    lab.power("cycle", List.of("milo1", "milo2"));
+    assertThat(lab.program().cairn("lab", "up").exits(0).text()).contains("KVM-05");
+    lab.restart(List.of("milo1", "milo2"));
+    lab.awaitOn("milo1", guests);
     lab.run("apply");
     lab.program()
         .cairn("lab", "link", "delay", "milo1", "milo2", "--ms", "40", "--mbit", "100")
@@ -132,7 +137,24 @@ final class ReferenceScenarios {
    */
   static void a4Gluster(ReferenceSystem lab) throws IOException {
     List<String> heads = List.of("webHead0", "webHead1");
-    up(lab);
+    String twoPairs = lab.text();
+    String threePairs =
+        twoPairs
+            .replace("gluster-03]", "gluster-03, gluster-04, gluster-05]")
+            .replace(
+                "\n\nnetworks:",
+                """
+
+                  gluster-04: { address: 192.168.25.7, disks: { glusterbrick: 1G } }
+                  gluster-05: { address: 192.168.25.8, disks: { glusterbrick: 1G } }
+
+                networks:""");
+    // a lab cannot get more VMs later
+    lab.declare(threePairs);
+    lab.program().cairn("lab", "up", "--no-apply").exits(0);
+    lab.declare(twoPairs);
+    lab.run("apply");
+    lab.assertSettled();
     lab.on(
         "webHead1",
         "cd /webData && echo hello > page && for n in $(seq 40); do echo $n > f$n; done && sync");
@@ -140,23 +162,17 @@ final class ReferenceScenarios {
     assertThat(lab.on("gluster-00", "ss -Htn state established '( sport = :24007 )'"))
         .contains("192.168.25.2", "192.168.50.15");
 
-    losesUnderLoad(lab, "gluster-00", "webHead0");
+    // the second server of its pair: without the first, the pair has no quorum (GL-01)
+    losesUnderLoad(lab, "gluster-01", "webHead0");
     serve(lab, heads);
-    lab.power("on", List.of("gluster-00"));
+    lab.power("on", List.of("gluster-01"));
     lab.assertSettled();
 
     long before = size(lab.on("webHead0", "df --output=size /webData"));
     lab.program().cairn("load", "webData", "--for", "15s", "--lab").exits(0);
-    lab.edit("gluster-03]", "gluster-03, gluster-04, gluster-05]");
-    lab.edit(
-        "\n\nnetworks:",
-        """
-
-          gluster-04: { address: 192.168.25.7, disks: { glusterbrick: 1G } }
-          gluster-05: { address: 192.168.25.8, disks: { glusterbrick: 1G } }
-
-        networks:""");
-    up(lab);
+    lab.declare(threePairs);
+    lab.run("apply");
+    lab.assertSettled();
     assertThat(size(lab.on("webHead0", "df --output=size /webData"))).isGreaterThan(before * 7 / 5);
     lab.program().cairn("load", "webData", "--for", "15s", "--lab").exits(0);
     lab.on("gluster-04", "ls /exports/glusterlv00/webData/f*");
@@ -206,6 +222,7 @@ final class ReferenceScenarios {
 
   /** Cuts the server's power while wrk requests the page from that web head. */
   private static void losesUnderLoad(ReferenceSystem lab, String server, String head) {
+    lab.on(head, "apt-get install --yes --quiet --no-install-recommends wrk");
     CompletableFuture<Program.Said> load =
         CompletableFuture.supplyAsync(
             () ->

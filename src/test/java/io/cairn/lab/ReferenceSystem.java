@@ -1,7 +1,5 @@
 package io.cairn.lab;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.cairn.engine.Stack;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.NodeName;
@@ -17,7 +15,10 @@ final class ReferenceSystem {
 
   ReferenceSystem(String name) throws IOException {
     program = Program.ofCopy("examples/reference/" + name + ".yaml");
-    program.cairn("lab", "down").exits(0);
+    // after a failure, -Dcairn.resume=true saves building the nodes again
+    if (!Boolean.getBoolean("cairn.resume")) {
+      program.cairn("lab", "down").exits(0);
+    }
   }
 
   Program program() {
@@ -53,20 +54,26 @@ final class ReferenceSystem {
 
   /** Cuts the power of all nodes; the cluster has to come back without a command. */
   void blackout() throws IOException {
-    List<String> nodes = cluster().nodes().keySet().stream().map(NodeName::text).toList();
-    power("off", nodes);
-    program.cairn("lab", "up", "--no-apply").exits(0);
+    restart(cluster().nodes().keySet().stream().map(NodeName::text).toList());
     assertSettled();
   }
 
-  void edit(String from, String to) throws IOException {
-    Path file = Path.of(program.file());
-    String text = Files.readString(file);
-    assertThat(text).contains(from);
-    Files.writeString(file, text.replace(from, to));
+  /** Cuts the power of these nodes, and boots them at the same time. */
+  void restart(List<String> nodes) {
+    power("off", nodes);
+    program.cairn("lab", "up", "--no-apply").exits(0);
+  }
+
+  String text() throws IOException {
+    return Files.readString(Path.of(program.file()));
+  }
+
+  /** Replaces the cluster file. */
+  void declare(String text) throws IOException {
+    Files.writeString(Path.of(program.file()), text);
   }
 
   private Cluster cluster() throws IOException {
-    return Stack.file(Files.readString(Path.of(program.file()))).context().cluster();
+    return Stack.file(text()).context().cluster();
   }
 }
