@@ -131,7 +131,13 @@ final class LvmGroupTools {
   private static Answer change(Call call) {
     Call.Words words =
         call.words(
-            "--activate", "-a", "--activationmode", "--setautoactivation", "--addtag", "--deltag");
+            "--activate",
+            "-a",
+            "--activationmode",
+            "--config",
+            "--setautoactivation",
+            "--addtag",
+            "--deltag");
     String name = words.operand();
     Lvm lvm = Lvm.of(call.server());
     Optional<Lvm.Found> found = lvm.group(name);

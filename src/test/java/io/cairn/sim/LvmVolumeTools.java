@@ -95,6 +95,7 @@ final class LvmVolumeTools {
         "--thinpool",
         "--size",
         "--activate",
+        "--config",
         "--cachepool",
         "--cachemode",
         "--cachepolicy");

@@ -196,15 +196,17 @@ record ContainerLifecycle(Layer.Lxc layer, NodeName node, Context context, boole
         .orElse("");
   }
 
+  /** Before systemd 240, and until its bus is up, {@code --wait} fails at once (systemctl(1)). */
   private String waitForInit() {
     return """
         if [ -e %1$s/usr/lib/systemd/systemd ] || [ -e %1$s/lib/systemd/systemd ]; then
-          waited=0
-          while [ $waited -lt 90 ]; do
-            init=$(timeout 20 %2$s systemctl is-system-running 2>/dev/null || true)
+          deadline=$(($(date +%%s) + 180))
+          while :; do
+            init=$(timeout 30 %2$s sh -c 'timeout 10 systemctl is-system-running --wait > /dev/null; exec systemctl is-system-running' 2> /dev/null || true)
             case $init in running|degraded|maintenance|stopping) break ;; esac
-            [ $((waited %% 5)) != 4 ] || progress "waiting for its services: ${init:-not answering}"
-            waited=$((waited + 1)); sleep 2
+            [ "$(date +%%s)" -lt $deadline ] || break
+            progress "waiting for its services: ${init:-not answering}"
+            sleep 1
           done
           progress "its services: ${init:-not answering}"
         fi"""

@@ -24,6 +24,14 @@ import java.util.Locale;
  * The LVM commands (lvm(8)). Sizes are in extents or bytes, never in units that LVM would round.
  */
 public final class LvmCommands {
+  /**
+   * The option for a second attempt at an activation. A power cut can leak blocks of a thin pool
+   * without damaging data. thin_check 1.x fails on such leaks unless it may repair them
+   * (src/thin/check.rs). This is upstream LVM's default, but Debian 13 builds LVM with only "-q".
+   */
+  static final String RELEASE_LEAKS =
+      "--config 'global/thin_check_options=[\"-q\",\"--clear-needs-check-flag\"]'";
+
   private LvmCommands() {}
 
   /**
@@ -47,6 +55,22 @@ public final class LvmCommands {
             group.text());
     devices.forEach(device -> argv.add(device.text()));
     return new Command.Exec(argv);
+  }
+
+  /** Activates all volumes of the group. */
+  public static Command activateGroup(LayerName group) {
+    return activate("vgchange", group.text());
+  }
+
+  /** Activates one volume, and the pool that it is in. */
+  public static Command activateVolume(LayerName group, String volume) {
+    return activate("lvchange", group + "/" + volume);
+  }
+
+  private static Command activate(String tool, String target) {
+    return Command.script(
+        "%1$s --activate y -- %2$s || %1$s --activate y %3$s -- %2$s"
+            .formatted(tool, Shell.quote(target), RELEASE_LEAKS));
   }
 
   /** Adds blank devices to the group; vgextend(8) also creates the physical volumes. */

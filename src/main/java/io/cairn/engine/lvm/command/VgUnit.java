@@ -85,6 +85,7 @@ public final class VgUnit {
 
   private static String withResume(String script) {
     return Script.resource(VgUnit.class, script)
+        .withShell("releaseLeaks", LvmCommands.RELEASE_LEAKS)
         .withShell(
             "resume", Script.resource(VgUnit.class, "lvm-resume.sh").withoutFinalNewline().text())
         .text();

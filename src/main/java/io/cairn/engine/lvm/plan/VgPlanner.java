@@ -356,7 +356,7 @@ public final class VgPlanner {
       inactive().forEach(volume -> activate(volume, step));
     } else {
       step.guard(guards.hasDevices(devices))
-          .runs(Command.exec("vgchange", "--activate", "y", "--", layers.name().text()))
+          .runs(LvmCommands.activateGroup(layers.name()))
           .check(guards.isActive());
     }
     return step.runs(Command.SETTLE)
@@ -368,8 +368,7 @@ public final class VgPlanner {
 
   private void activate(Lv volume, Step.Builder step) {
     step.guard(guards.isOurs(volume.name(), volume.type()))
-        .runs(
-            Command.exec("lvchange", "--activate", "y", "--", layers.name() + "/" + volume.name()))
+        .runs(LvmCommands.activateVolume(layers.name(), volume.name()))
         .check(guards.isActive(volume.name()));
   }
 

@@ -18,7 +18,9 @@ switch_on() {
   failed=0
   for volume; do
     if echo "$tagged" | tr -d ' ' | grep -q -x -F -e "$volume"; then
-      lvchange --activate y -- "$group/$volume" || failed=1
+      # the second attempt releases blocks of a thin pool that a power cut has leaked
+      lvchange --activate y -- "$group/$volume" ||
+        lvchange --activate y @releaseLeaks@ -- "$group/$volume" || failed=1
     else
       echo "$group/$volume does not exist, or is not Cairn's"
     fi

@@ -24,7 +24,9 @@ warnings() {
 
 switch_on() {
   say 'activating the logical volumes; for thin pools with many snapshots that can take half an hour'
-  vgchange --activate y "$@" -- "$group" || return 1
+  # the second attempt releases blocks of a thin pool that a power cut has leaked
+  vgchange --activate y "$@" -- "$group" ||
+    vgchange --activate y "$@" @releaseLeaks@ -- "$group" || return 1
   udevadm settle --timeout=30 || true
 }
 

@@ -70,6 +70,16 @@ class ScriptsTest {
     assertThat(ran()).containsExactly("vgchange --activate y -- OVER");
   }
 
+  /** As LVM 2.03.31 with thin_check 1.1.0 after a power cut. */
+  @Test
+  void activatesAThinPoolWithLeakedBlocks() throws Exception {
+    tool("vgs", "echo '  /dev/drbd0'");
+    tool("vgchange", "case $* in *--clear-needs-check-flag*) ;; *) exit 5 ;; esac");
+    assertThat(script("activate", "OVER", "/dev/drbd0")).isZero();
+    tool("vgchange", "exit 5");
+    assertThat(script("activate", "OVER", "/dev/drbd0")).isNotZero();
+  }
+
   @Test
   void startsWhatGaveUpWhileLvmCheckedAPool() throws Exception {
     tool("vgs", "echo '  /dev/drbd0'");
