@@ -161,6 +161,11 @@ final class ReferenceScenarios {
     serve(lab, heads);
     assertThat(lab.on("gluster-00", "ss -Htn state established '( sport = :24007 )'"))
         .contains("192.168.25.2", "192.168.50.15");
+    String connect = "timeout 5 bash -c ': > /dev/tcp/gluster-00/7777'";
+    lab.on("gluster-00", "systemd-run --quiet systemd-socket-activate --accept --listen=7777 true");
+    lab.awaitOn("gluster-00", connect);
+    // the firewall drops the packets, so the attempt times out
+    lab.program().on("webHead0", connect).exits(124);
 
     // the second server of its pair: without the first, the pair has no quorum (GL-01)
     losesUnderLoad(lab, "gluster-01", "webHead0");
