@@ -44,6 +44,7 @@ public final class PlanText {
     this.nodesWidth =
         StepFold.of(plan.steps().stream()).stream()
             .mapToInt(fold -> Prose.length(fold.nodes()))
+            .filter(width -> width <= screen.width() * 2 / 5)
             .max()
             .orElse(0);
   }
@@ -153,10 +154,25 @@ public final class PlanText {
     return screen.paint(Color.STRONG, name.map(LayerName::text).orElse("nodes")) + about;
   }
 
+  /** A list of nodes that is too wide for its column stands above the step's text. */
   private List<String> stepLines(StepFold fold) {
+    String head = INDENT + signs(fold.first()) + " ";
+    if (Prose.length(fold.nodes()) <= nodesWidth) {
+      return stepLines(fold, head, fold.nodes());
+    }
+    int indent = Prose.length(head);
+    List<String> nodes =
+        Prose.wrap(fold.nodes(), screen.width() - indent).stream()
+            .map(line -> screen.paint(Color.FAINT, line))
+            .toList();
+    List<String> lines = new ArrayList<>(hang(screen.paint(ink(fold.first()), head), nodes, indent));
+    lines.addAll(stepLines(fold, " ".repeat(indent), ""));
+    return lines;
+  }
+
+  private List<String> stepLines(StepFold fold, String head, String column) {
     Step step = fold.first();
-    String head = INDENT + signs(step) + " ";
-    String nodes = Prose.pad(fold.nodes(), nodesWidth) + " ";
+    String nodes = Prose.pad(column, nodesWidth) + " ";
     String intent = Prose.clause(step.intent());
     String why = fold.why();
     String between = " " + screen.glyphs().dash() + " ";

@@ -2,6 +2,11 @@ package io.cairn.view.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.stream.IntStream;
+import io.cairn.engine.step.Step;
+import io.cairn.engine.step.Command;
+import io.cairn.graph.NodeName;
 import io.cairn.Golden;
 import io.cairn.plan.Plan;
 import io.cairn.view.Erp;
@@ -23,6 +28,22 @@ class PlanTextTest {
   void wrapsButNeverCutsOnANarrowScreen() {
     Golden.check(
         "view/plan-60-columns.txt", PlanText.of(ErpPlan.create(), Erp.cluster(), Screen.plain(60)));
+  }
+
+  @Test
+  void putsALongListOfNodesAboveTheText() {
+    List<Step> steps =
+        IntStream.range(10, 18)
+            .mapToObj(
+                number ->
+                    Step.node("packages", "install", new NodeName("storage-" + number))
+                        .says("Install glusterfs-server", "it is not installed")
+                        .runs(Command.exec("true"))
+                        .build())
+            .toList();
+    assertThat(PlanText.of(Plan.of(steps), Erp.cluster(), SCREEN))
+        .contains("storage-17]\n")
+        .contains("Install glusterfs-server — it is not installed");
   }
 
   @Test
