@@ -115,7 +115,11 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
                 .build());
   }
 
-  /** Probes the missing peers by their names in /etc/hosts. */
+  /**
+   * Probes the missing peers by their names in /etc/hosts. A new peer is connected some seconds
+   * before it has the pool's volumes and may get a brick (glusterd-sm.c,
+   * GD_FRIEND_STATE_BEFRIENDED).
+   */
   private Optional<Step> meet() {
     List<NodeName> nodes = bricks().nodes();
     NodeName first = told();
@@ -138,11 +142,11 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
                 Command.script(
                     """
                     waited=0
-                    until [ "$(gluster pool list | grep -c ' *Connected *$')" -ge %d ]; do
-                      [ "$waited" -lt 60 ] || { gluster pool list >&2; exit 1; }
+                    until [ "$(gluster peer status | grep -c -F 'Peer in Cluster (Connected)')" -ge %d ]; do
+                      [ "$waited" -lt 60 ] || { gluster peer status >&2; exit 1; }
                       waited=$((waited + 1)); sleep 1
                     done"""
-                        .formatted(nodes.size())))
+                        .formatted(nodes.size() - 1)))
             .needs(bricks().areReachable())
             .provides(pool(layer));
     nodes.forEach(node -> step.needs(server(node)));
