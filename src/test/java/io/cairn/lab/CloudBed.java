@@ -42,8 +42,9 @@ record CloudBed(Path folder) {
     shell("rm -rf '%s%s'".formatted(ROOT, folder));
   }
 
+  /** The client needs /proc to read user data from /dev/stdin. */
   private String client() {
-    return "env OS_CLIENT_CONFIG_FILE='%s/clouds.yaml' chroot '%s' openstack"
+    return "env OS_CLIENT_CONFIG_FILE='%s/clouds.yaml' unshare --root='%s' --mount-proc openstack"
         .formatted(folder, ROOT);
   }
 

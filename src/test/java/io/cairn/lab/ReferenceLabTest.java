@@ -13,11 +13,15 @@ class ReferenceLabTest {
   private static final List<String> ALL =
       List.of("a0", "a1", "a2", "a3", "a4-drbd", "a4-gfs2", "a4-gluster");
 
+  /** The others take 20 to 40 minutes without KVM, which CI does not have beside the gate. */
+  private static final List<String> IN_TURN = List.of("a0", "a4-drbd", "a4-gfs2");
+
   /** All; one of them with {@code -Dcairn.turn=NUMBER} or {@code -Dcairn.reference=NAME}. */
   static List<String> systems() {
     Integer turn = Integer.getInteger("cairn.turn");
     String name =
-        System.getProperty("cairn.reference", turn == null ? "" : ALL.get(turn % ALL.size()));
+        System.getProperty(
+            "cairn.reference", turn == null ? "" : IN_TURN.get(turn % IN_TURN.size()));
     return name.isEmpty() ? ALL : List.of(name);
   }
 

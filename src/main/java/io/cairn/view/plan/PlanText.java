@@ -165,7 +165,8 @@ public final class PlanText {
         Prose.wrap(fold.nodes(), screen.width() - indent).stream()
             .map(line -> screen.paint(Color.FAINT, line))
             .toList();
-    List<String> lines = new ArrayList<>(hang(screen.paint(ink(fold.first()), head), nodes, indent));
+    List<String> lines =
+        new ArrayList<>(hang(screen.paint(ink(fold.first()), head), nodes, indent));
     lines.addAll(stepLines(fold, " ".repeat(indent), ""));
     return lines;
   }

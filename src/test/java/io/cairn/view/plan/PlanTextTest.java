@@ -2,18 +2,18 @@ package io.cairn.view.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.stream.IntStream;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.step.Command;
-import io.cairn.graph.NodeName;
 import io.cairn.Golden;
+import io.cairn.engine.step.Command;
+import io.cairn.engine.step.Step;
+import io.cairn.graph.NodeName;
 import io.cairn.plan.Plan;
 import io.cairn.view.Erp;
 import io.cairn.view.ErpPlan;
 import io.cairn.view.terminal.Glyphs;
 import io.cairn.view.terminal.Screen;
 import io.cairn.view.terminal.Style;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PlanTextTest {
