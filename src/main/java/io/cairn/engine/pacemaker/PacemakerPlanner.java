@@ -60,10 +60,11 @@ record PacemakerPlanner(Context context, Members members) {
 
   /**
    * Whether the hand-over to Pacemaker has to wait for a reboot. Until then its starts would fail,
-   * and ban the resource from each node.
+   * and ban the resource from each node. GFS2 cannot wait, because it needs Corosync to mount.
    */
   private boolean awaitsReboot() {
-    return members.nodes().stream()
+    return members.resources().stream().noneMatch(Layer.Drbd::isShared)
+        && members.nodes().stream()
             .flatMap(node -> seen(node).stream())
             .noneMatch(PacemakerFacts::decides)
         && members.resources().stream()

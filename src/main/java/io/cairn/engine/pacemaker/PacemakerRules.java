@@ -287,8 +287,18 @@ record PacemakerRules(Context context, Members members) {
 
   List<NodeState> states() {
     return members.nodes().stream()
-        .flatMap(node -> seen(node).map(seen -> state(node, seen)).stream())
+        .flatMap(
+            node -> seen(node).map(seen -> state(node, seen)).or(() -> notSetUp(node)).stream())
         .toList();
+  }
+
+  /** A hand-built cluster has its own Pacemaker, and the hand-over reports its own state. */
+  private Optional<NodeState> notSetUp(NodeName node) {
+    String detail = "not set up (no automatic failover until 'cairn apply')";
+    return context
+        .facts(node)
+        .filter(_ -> !context.cluster().adopts())
+        .map(_ -> new NodeState(node, "pacemaker", Health.DEGRADED, detail, List.of()));
   }
 
   private NodeState state(NodeName node, PacemakerFacts seen) {
