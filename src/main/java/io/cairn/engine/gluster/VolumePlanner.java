@@ -141,12 +141,19 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
             .runs(
                 Command.script(
                     """
+                    is_member() {
+                      gluster peer status | awk -v RS= -v host="$1" '
+                        /Peer in Cluster .Connected./ { for (i = 1; i <= NF; i++) if ($i == host) found = 1 }
+                        END { exit !found }'
+                    }
                     waited=0
-                    until [ "$(gluster peer status | grep -c -F 'Peer in Cluster (Connected)')" -ge %d ]; do
-                      [ "$waited" -lt 60 ] || { gluster peer status >&2; exit 1; }
-                      waited=$((waited + 1)); sleep 1
+                    for host in %s; do
+                      until is_member "$host"; do
+                        [ "$waited" -lt 60 ] || { gluster peer status >&2; exit 1; }
+                        waited=$((waited + 1)); sleep 1
+                      done
                     done"""
-                        .formatted(nodes.size() - 1)))
+                        .formatted(Shell.join(missing.stream().map(bricks()::host).toList()))))
             .needs(bricks().areReachable())
             .provides(pool(layer));
     nodes.forEach(node -> step.needs(server(node)));
