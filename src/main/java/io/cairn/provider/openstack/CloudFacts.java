@@ -147,7 +147,7 @@ record CloudFacts(
         JsonNode other = own.put(name, row);
         if (other != null && (kind == Kind.VOLUME || kind == Kind.SERVER)) {
           throw new CloudFailure(
-              "the %ss %s and %s are both called %s. Remove the property from the one that is not the cluster's: openstack %1$s unset --property cairn ID"
+              "the %ss %s and %s are both called %s. Rename the one that is not the cluster's, and remove its property:\n  openstack %1$s set --name kept ID\n  openstack %1$s unset --property cairn ID"
                   .formatted(kind.word, text(other, "ID"), text(row, "ID"), name));
         }
       }

@@ -86,9 +86,9 @@ record ResourceNames(Cluster cluster) {
   }
 
   /**
-   * Whether the resource belongs to this cluster. A volume's name is not enough, since another
-   * cluster's name may have this one's as a prefix. Nor is its property: a volume that is restored
-   * from a backup inherits that (cinder/backup/driver.py), and one that was renamed is to be kept.
+   * Whether the resource belongs to this cluster. A volume needs both the name's prefix, which
+   * another cluster's name may share, and the property, which a volume that is restored from a
+   * backup inherits (cinder/backup/driver.py).
    */
   boolean isOwn(Kind kind, JsonNode row) {
     String name = CloudFacts.text(row, "Name");
