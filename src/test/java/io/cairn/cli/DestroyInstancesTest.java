@@ -20,7 +20,7 @@ class DestroyInstancesTest {
       #!/bin/sh
       echo "$*" >> calls
       case $* in
-        *' volume list '*) echo '[{"ID": "v1", "Name": "web1-www", "Properties": {"cairn": "shop"}}]' ;;
+        *' volume list '*) echo '[{"ID": "v1", "Name": "cairn-shop-web1-www", "Properties": {"cairn": "shop"}}]' ;;
         *) echo '[]' ;;
       esac
       """;
