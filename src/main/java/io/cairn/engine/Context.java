@@ -67,6 +67,11 @@ public final class Context {
     return isAdopting;
   }
 
+  /** The hand-over of a hand-built cluster, if one has yet to be finished. */
+  public Optional<HandOver> pendingHandOver() {
+    return engines.implementing(HandOver.class).filter(it -> it.isPending(this)).findFirst();
+  }
+
   /** The declared cluster. */
   public Cluster cluster() {
     return cluster;

@@ -46,8 +46,7 @@ public final class Planner {
 
   /** The chosen part of the plan from observed to declared. */
   public static Result plan(Context seen, Selection selection) {
-    Optional<HandOver> handOver =
-        seen.engines().implementing(HandOver.class).filter(it -> it.isPending(seen)).findFirst();
+    Optional<HandOver> handOver = seen.pendingHandOver();
     Context context = handOver.isPresent() ? seen.adopting() : seen;
     List<Finding> findings = findings(context);
     if (findings.stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {

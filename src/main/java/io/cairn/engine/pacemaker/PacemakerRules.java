@@ -292,12 +292,14 @@ record PacemakerRules(Context context, Members members) {
         .toList();
   }
 
-  /** A hand-built cluster has its own Pacemaker, and the hand-over reports its own state. */
+  /**
+   * A hand-built cluster has its own Pacemaker until the hand-over, which reports its own state.
+   */
   private Optional<NodeState> notSetUp(NodeName node) {
     String detail = "not set up (no automatic failover until 'cairn apply')";
     return context
         .facts(node)
-        .filter(_ -> !context.cluster().adopts())
+        .filter(_ -> context.pendingHandOver().isEmpty())
         .map(_ -> new NodeState(node, "pacemaker", Health.DEGRADED, detail, List.of()));
   }
 

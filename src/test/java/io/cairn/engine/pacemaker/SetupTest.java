@@ -1,0 +1,59 @@
+package io.cairn.engine.pacemaker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cairn.engine.Health;
+import io.cairn.engine.NodeState;
+import io.cairn.engine.Stack;
+import io.cairn.engine.machine.VmEngine;
+import io.cairn.handover.HandOverEngine;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The plan and the status of nodes on which Pacemaker is not set up yet. */
+class SetupTest {
+  private static final PacemakerEngine ENGINE = new PacemakerEngine();
+
+  private static Stack xenPair(String more) {
+    Stack stack =
+        Stack.file(
+                """
+                cluster: test
+                nodes:
+                  n1: { ssh: root@10.1.0.5, fence: { ipmi: 10.1.9.5, user: cairn } }
+                  n2: { ssh: root@10.1.0.6, fence: { ipmi: 10.1.9.6, user: cairn } }
+                layers:
+                  r0: { type: drbd, over: /dev/disk/by-id/virtio-a, prefer: n1 }
+                  web: { type: xen, over: r0, image: debian/12 }
+                failover: automatic
+                """
+                    + more)
+            .withDrbd(Map.of("r0", "n1"))
+            .with(new VmEngine())
+            .with(new HandOverEngine())
+            .with(ENGINE);
+    stack.node("n1").reply("machine:run:web", "processor yes\n");
+    stack.node("n2");
+    return stack;
+  }
+
+  private static List<Health> health(Stack stack) {
+    return ENGINE.nodeStates(stack.context()).stream().map(NodeState::health).toList();
+  }
+
+  @Test
+  void waitsUntilEveryNodeRunsXen() {
+    Stack stack = xenPair("");
+    assertThat(Stack.text(ENGINE.plan(stack.context()))).doesNotContain("authentication key");
+
+    stack.node("n2").reply("machine:run:web", "processor yes\n");
+    assertThat(Stack.text(ENGINE.plan(stack.context()))).contains("authentication key");
+  }
+
+  @Test
+  void isDegradedEvenIfTheFileAllowsAdoption() {
+    assertThat(health(xenPair(""))).containsExactly(Health.DEGRADED, Health.DEGRADED);
+    assertThat(health(xenPair("adopt: true\n"))).containsExactly(Health.DEGRADED, Health.DEGRADED);
+  }
+}
