@@ -2,6 +2,7 @@ package io.cairn.engine.lvm.plan;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.lvm.command.CacheGuards;
+import io.cairn.engine.lvm.command.LvmCommands;
 import io.cairn.engine.lvm.command.LvmGuards;
 import io.cairn.engine.lvm.state.AttachedCache;
 import io.cairn.engine.lvm.state.Lv;
@@ -198,8 +199,7 @@ public record LostCacheDevice(VgLayers layers, NodeName node, Context context, L
             "LVM does not activate logical volumes that have a missing device")
         .mark(PlanSymbol.CHANGE)
         .guard(guards.isOurs())
-        .runs(
-            Command.exec("vgchange", "--activate", "y", "--", layers.name().text()), Command.SETTLE)
+        .runs(LvmCommands.activateGroup(layers.name()), Command.SETTLE)
         .check(guards.isActive())
         .needs(reduced())
         .build();
