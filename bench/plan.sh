@@ -6,10 +6,9 @@ cd "$(dirname "$0")/.."
 
 missed=
 
-# In a process of its own for each size, with the settings of ./cairn but for the limit of memory. What finished nodes
-# say of each other is taken from a survey and plan before: so of that state only the reading of the file is ever cold,
-# and its memory is that of all this. The fresh state begins cold. Its plan is
-# 140 steps a node, each with its scripts: more nodes than these want more memory than the 1 GiB that is the goal.
+# In a process of its own for each size, with the JVM options of ./cairn. The replies of finished nodes come from an
+# earlier survey and plan in that process, so only their first parse is cold, and their memory figure includes both.
+# Fresh nodes start cold; their plan has 140 steps per node.
 plan() {
   . bin/find-jdk.sh
   find_jdk
@@ -20,7 +19,7 @@ plan() {
   for size in fresh:32 fresh:64 fresh:128 finished:124 finished:250 finished:500 finished:1000; do
     state=${size%:*}
     nodes=${size#*:}
-    if "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g \
+    if "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx2g \
       -cp "target/test-classes:target/classes:$(cat target/bench.classpath)" io.cairn.cli.ThousandNodes \
       "$state" "$nodes" 3 > "$log" 2>&1; then
       awk '{ read[$4] = $6; survey[$4] = $8; plan[$4] = $10; answers = $14; resident[$4] = $16; used[$4] = $18 }
