@@ -8,6 +8,7 @@ import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Seen;
 import io.cairn.graph.NodeName;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,25 +16,58 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The rules that peers run the same DRBD version. */
+/** The rules that peers run the same versions of the programs that cooperate across nodes. */
 final class VersionRules {
+  /** These talk to the peer of a DRBD node, or write a format that the peer must read. */
+  private static final List<String> ON_DRBD_NODES =
+      List.of("pacemaker", "corosync", "lvm2", "lxc", "qemu-system-x86");
+
+  private static final String GLUSTER = "glusterfs-server";
+
   private VersionRules() {}
 
   static List<Finding> check(Context context) {
     List<Finding> findings = new ArrayList<>();
-    Map<NodeName, String> modules = versions(context, VersionRules::module);
+    Collection<NodeName> all = context.cluster().nodes().keySet();
+    List<NodeName> drbd =
+        all.stream().filter(node -> NodeProbes.carriesDrbd(context.cluster(), node)).toList();
+    Map<NodeName, String> modules = versions(drbd, context, VersionRules::module);
     Map<NodeName, String> generations = new LinkedHashMap<>();
     modules.forEach((node, version) -> generations.put(node, version.replaceAll("\\..*", "")));
     if (differ(generations)) {
       findings.add(generation(modules));
     }
-    Map<NodeName, String> tools =
-        versions(
-            context, facts -> Optional.ofNullable(facts.system().packages().get("drbd-utils")));
+    Map<NodeName, String> tools = versions(drbd, context, facts -> installed("drbd-utils", facts));
     if (differ(tools)) {
       findings.add(tools(tools));
     }
+    ON_DRBD_NODES.forEach(name -> upstream(name, drbd, context).ifPresent(findings::add));
+    upstream(GLUSTER, all, context).ifPresent(findings::add);
     return findings;
+  }
+
+  private static Optional<String> installed(String name, NodeFacts facts) {
+    return Optional.ofNullable(facts.system().packages().get(name));
+  }
+
+  /** Ignores the epoch and Debian's revision (deb-version(7)), which security updates change. */
+  private static Optional<Finding> upstream(
+      String name, Collection<NodeName> nodes, Context context) {
+    Map<NodeName, String> versions =
+        versions(
+            nodes,
+            context,
+            facts -> installed(name, facts).map(it -> it.replaceAll("^\\d+:|[-+~].*", "")));
+    if (!differ(versions)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Finding.note(Code.NODE_VERSIONS_DIFFER)
+            .at(Location.of(names(versions)))
+            .saw(name + ": " + list(versions), "the same version on all nodes")
+            .because(
+                "A node with the older version may be unable to take over from one with the newer.",
+                "Finish the upgrade on the other nodes."));
   }
 
   private static Optional<String> module(NodeFacts facts) {
@@ -47,12 +81,10 @@ final class VersionRules {
   }
 
   private static Map<NodeName, String> versions(
-      Context context, Function<NodeFacts, Optional<String>> read) {
+      Collection<NodeName> nodes, Context context, Function<NodeFacts, Optional<String>> read) {
     Map<NodeName, String> versions = new LinkedHashMap<>();
-    for (NodeName node : context.cluster().nodes().keySet()) {
-      if (NodeProbes.carriesDrbd(context.cluster(), node)) {
-        context.facts(node).flatMap(read).ifPresent(version -> versions.put(node, version));
-      }
+    for (NodeName node : nodes) {
+      context.facts(node).flatMap(read).ifPresent(version -> versions.put(node, version));
     }
     return versions;
   }
