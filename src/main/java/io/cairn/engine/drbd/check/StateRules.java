@@ -103,7 +103,8 @@ record StateRules(ResourceView view, Context context) {
                 "The resource is down on %1$s%2$s. 'cairn apply' brings it up. To find the cause, on %1$s:\n  systemctl status %3$s"
                     .formatted(on.node(), on.facts().whatFailed(), DrbdPaths.upUnit(view.name())))
         .orElse(
-            "DRBD reconnects automatically once the nodes reach each other. Check the link:\n  ip -brief address");
+            "DRBD reconnects automatically once the nodes reach each other. Check that no firewall blocks TCP port %d, and check the link:\n  ip -brief address"
+                .formatted(view.slot().port()));
   }
 
   private Optional<Finding> restoreNotEnded() {

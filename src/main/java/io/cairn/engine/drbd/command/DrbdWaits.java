@@ -77,7 +77,7 @@ public record DrbdWaits(LayerName resource, int minor) {
             exit 1
           }
           progress "waiting for the peer: ${state%%%% *}"
-          sleep 1
+          sleep 0.25
         done"""
             .formatted(minor, KernelLog.last(resource, minor)));
   }
