@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The replication options of a DRBD resource. Omitted ones are derived from the measured link and
+ * The replication options of a DRBD resource. Omitted ones are derived from the NIC's speed and
  * disk.
  *
  * @param protocol the replication protocol (drbd.conf-8.4(5), {@code protocol})
@@ -70,7 +70,7 @@ public record DrbdOptions(
   /**
    * The maximum resync rate.
    *
-   * @param perSecond empty if it is derived from the measured link and disks
+   * @param perSecond empty if it is derived from the NIC's speed and disks
    */
   public record Rate(Optional<Size> perSecond) implements Comparable<Rate> {
     static final Rate MEASURED = new Rate(Optional.empty());

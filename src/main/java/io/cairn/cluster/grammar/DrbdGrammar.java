@@ -94,7 +94,7 @@ public final class DrbdGrammar {
                   Key.optional(
                       "rate",
                       new Shape.ByNode(new Shape.Text(TextRule.SIZE)),
-                      "derived from the measured link and disks; low on a WAN link, which cannot be measured",
+                      "derived from the NIC's speed and the disks; low on a WAN link, whose bandwidth is unknown",
                       "The maximum resync rate, per second. On a WAN link use a third of the bandwidth: 4M for 100 Mbit/s. A"
                           + " per-node value applies to that node's connections.",
                       "100M"),

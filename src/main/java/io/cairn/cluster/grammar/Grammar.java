@@ -88,7 +88,7 @@ public final class Grammar {
           Key.optional(
               "external",
               new Shape.Text(TextRule.CLOUD_NAME),
-              "none; Cairn connects to the instances' private addresses",
+              "none; you route the subnet, and Cairn connects to the private addresses",
               "The external network from which each instance gets a public IP.",
               "public"),
           Key.optional(

@@ -15,7 +15,7 @@ record DesignRules(Members members) {
   List<Finding> all() {
     List<Finding> findings = new ArrayList<>();
     members.resources().forEach(resource -> asynchronous(resource).ifPresent(findings::add));
-    // a cloud gives its instances one network
+    // the advice does not apply to instances, whose SSH addresses Cairn chooses
     if (members.links() < 2 && members.cluster().provider().isEmpty()) {
       findings.add(oneLink());
     }
