@@ -12,7 +12,7 @@ check() {
   before=
   echo "layers  check (ms of processor time)  times as much"
   for layers in 200 2000 20000; do
-    took=$("$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx2g \
+    took=$("$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms128m -Xmx2g \
       -cp "target/test-classes:target/classes:$(cat target/bench.classpath)" io.cairn.cli.ManyLayers "$layers")
     printf '%6d %29s %14s\n' "$layers" "$took" "${before:+$(ratio "$took" "$before")}"
     before=$took

@@ -19,7 +19,7 @@ plan() {
   for size in fresh:32 fresh:64 fresh:128 finished:124 finished:250 finished:500 finished:1000; do
     state=${size%:*}
     nodes=${size#*:}
-    if "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx2g \
+    if "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms128m -Xmx2g \
       -cp "target/test-classes:target/classes:$(cat target/bench.classpath)" io.cairn.cli.ThousandNodes \
       "$state" "$nodes" 3 > "$log" 2>&1; then
       awk '{ read[$4] = $6; survey[$4] = $8; plan[$4] = $10; answers = $14; resident[$4] = $16; used[$4] = $18 }
