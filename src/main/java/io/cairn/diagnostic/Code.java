@@ -151,6 +151,7 @@ public enum Code implements MessageCode {
   GL_TLS_NEEDS_STOP("GL-05", "TLS can only be switched while the volume is stopped"),
   GL_FOREIGN_KEY("GL-06", "A GlusterFS TLS key that Cairn did not create"),
   GL_OTHER_NETWORK("GL-07", "The GlusterFS pool uses another network"),
+  GL_PEER_REJECTED("GL-08", "A GlusterFS peer is rejected"),
 
   HA_PACEMAKER_DOWN("HA-01", "Pacemaker does not run"),
   HA_CANNOT_FENCE("HA-02", "A node cannot be fenced through its fence device"),

@@ -102,7 +102,7 @@ record BrickPlanner(Layer.GlusterVolume layer, Context context, NodeName told, V
     return step(
             "replace-brick",
             "Use %s instead of %s".formatted(change.by(), change.old()),
-            layer.replica() == 2
+            layer.replica() == 2 || layer.isArbitrated()
                 ? "as declared; if the old brick is unreachable, writes that its replica has missed stay only on its disk"
                 : "as declared; the new brick is healed from its replicas")
         .mark(PlanSymbol.CHANGE)

@@ -29,8 +29,10 @@ record VolumeFacts(List<String> lines) {
         unit glusterd.service; printf 'active %%s\\nenabled %%s\\n' "$active" "$enabled"
         [ ! -d %1$s/.glusterfs ] || echo filled
         [ "$active" = active ] || exit 0
-        # (gluster(8), pool list: host and state after the first column, which is an id)
-        timeout 20 gluster pool list 2> /dev/null | awk 'NR > 1 { print "peer", $2, $3 }'
+        # "pool list" shows a rejected peer as connected (cli-rpc-ops.c, gf_cli_output_pool_list)
+        timeout 20 gluster peer status 2> /dev/null | awk '
+          $1 == "Hostname:" { host = $2 }
+          $1 == "State:" { print "peer", host, ($NF != "(Connected)" ? "Disconnected" : $0 ~ /Peer in Cluster/ ? "Connected" : "Unaccepted") }'
         timeout 20 gluster volume info %2$s 2> /dev/null | sed -n \\
           -e 's/^Status: /status /p' -e 's/^Type: /type /p' -e 's/^Number of Bricks: /layout /p' -e 's/^Brick[0-9]*: /brick /p' -e 's/^\\([a-z.-]*\\): \\(.*\\)/option \\1 \\2/p'
         pid=$(cat /var/run/gluster/vols/%2$s/%3$s.pid 2> /dev/null) && [ -e "/proc/$pid" ] && echo running
@@ -98,6 +100,11 @@ record VolumeFacts(List<String> lines) {
   /** Whether the host is a connected peer in this node's pool. */
   boolean hears(String other) {
     return all("peer").contains(other + " Connected");
+  }
+
+  /** Whether the host is connected, but rejected or still joining this node's pool. */
+  boolean hasNotAccepted(String other) {
+    return all("peer").contains(other + " Unaccepted");
   }
 
   /** Whether the host is a peer in this node's pool. */

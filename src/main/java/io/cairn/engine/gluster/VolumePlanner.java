@@ -125,9 +125,7 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
     NodeName first = told();
     VolumeFacts seen = seen(first).orElseThrow();
     List<NodeName> missing =
-        nodes.stream()
-            .filter(node -> !node.equals(first) && !seen.knows(bricks().host(node)))
-            .toList();
+        nodes.stream().filter(node -> !node.equals(first) && isOutside(node, seen)).toList();
     if (missing.isEmpty()) {
       return Optional.empty();
     }
@@ -158,6 +156,13 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
             .provides(pool(layer));
     nodes.forEach(node -> step.needs(server(node)));
     return Optional.of(step.build());
+  }
+
+  /** A rejected server that already has its brick is only reported (GL-08). */
+  private boolean isOutside(NodeName node, VolumeFacts seen) {
+    String host = bricks().host(node);
+    return !seen.knows(host)
+        || (seen.hasNotAccepted(host) && !seen.bricks().contains(bricks().of(node)));
   }
 
   private Step directoryOn(NodeName node) {

@@ -56,7 +56,12 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
                   .filter(other -> seen.bricks().contains(bricks.of(other)))
                   .filter(other -> context.facts(other).isPresent())
                   .findFirst()
-                  .ifPresent(other -> findings.add(deaf(node, other))));
+                  .map(
+                      other ->
+                          seen.hasNotAccepted(bricks.host(other))
+                              ? rejected(node, other)
+                              : deaf(node, other))
+                  .ifPresent(findings::add));
     }
     return findings;
   }
@@ -88,6 +93,15 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
         .because(
             "The volume cannot be changed until they are connected again.",
             "On both nodes:\n  gluster peer status\n  systemctl status glusterd");
+  }
+
+  private Finding rejected(NodeName node, NodeName other) {
+    return Finding.warning(Code.GL_PEER_REJECTED)
+        .at(Location.of(node))
+        .saw(other + " is connected, but not a member of the pool", "Peer in Cluster")
+        .because(
+            "The servers disagree about the volume's configuration, and changes do not reach the rejected one.",
+            "Follow \"Peer Rejected\" in GlusterFS's troubleshooting guide. To find the rejected server, on each:\n  gluster peer status");
   }
 
   /** The errors that block a plan. */

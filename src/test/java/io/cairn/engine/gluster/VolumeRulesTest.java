@@ -55,6 +55,20 @@ class VolumeRulesTest {
         .errors().stream().map(Finding::seen).toList();
   }
 
+  @Test
+  void aRejectedPeerIsReportedThoughItsBrickRuns() {
+    String seen =
+        "brick g3:/srv/brick/www\nrunning\npeer g1 Connected\npeer g2 Connected\npeer g3 ";
+    assertThat(codes(stack("g1, g2, g3", "", seen + "Connected\n"))).isEmpty();
+    assertThat(codes(stack("g1, g2, g3", "", seen + "Unaccepted\n")))
+        .containsExactly("GL-08", "GL-08");
+  }
+
+  private static List<String> codes(Stack stack) {
+    return new VolumeRules(volume(stack), stack.context())
+        .all().stream().map(finding -> finding.code().toString()).toList();
+  }
+
   private static Stack withStorageNetwork(String key, String bricks) {
     Stack stack =
         Stack.file(
