@@ -173,6 +173,7 @@ public enum Code implements MessageCode {
   HA_STANDBY("HA-18", "A node is in standby"),
   HA_WATCHDOG_DISABLED("HA-19", "Watchdog fencing is not enabled in Pacemaker"),
   HA_UNMANAGED("HA-20", "Pacemaker does not manage a resource"),
+  HA_NEEDS_REBOOT("HA-21", "Pacemaker cannot start a VM before its node is rebooted"),
 
   KVM_RUNS_TWICE("KVM-01", "Virtual machine runs on two nodes"),
   KVM_DISK_NOT_BLANK("KVM-02", "Disk of a virtual machine contains other data"),

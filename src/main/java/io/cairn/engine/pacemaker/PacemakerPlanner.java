@@ -3,7 +3,6 @@ package io.cairn.engine.pacemaker;
 import io.cairn.engine.Context;
 import io.cairn.engine.FencePeer;
 import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.readiness.Monitored;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
@@ -11,7 +10,6 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.SecretFile;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +33,7 @@ record PacemakerPlanner(Context context, Members members) {
     if (members.nodes().stream().anyMatch(node -> context.facts(node).isEmpty())) {
       return List.of();
     }
-    if (awaitsReboot()) {
+    if (new PendingReboot(context, members).postponesSetup()) {
       return members.nodes().stream()
           .flatMap(node -> scripts(node, context.facts(node).orElseThrow()).stream())
           .toList();
@@ -56,26 +54,6 @@ record PacemakerPlanner(Context context, Members members) {
       decide(node).ifPresent(steps::add);
     }
     return steps;
-  }
-
-  /**
-   * Whether the hand-over to Pacemaker has to wait for a reboot. Until then its starts would fail,
-   * and ban the resource from each node. GFS2 cannot wait, because it needs Corosync to mount.
-   */
-  private boolean awaitsReboot() {
-    return members.resources().stream().noneMatch(Layer.Drbd::isShared)
-        && members.nodes().stream()
-            .flatMap(node -> seen(node).stream())
-            .noneMatch(PacemakerFacts::decides)
-        && members.resources().stream()
-            .flatMap(resource -> context.cluster().upFrom(resource).stream())
-            .anyMatch(this::awaitsReboot);
-  }
-
-  private boolean awaitsReboot(Layer layer) {
-    return context.engines().of(layer) instanceof Monitored engine
-        && context.cluster().nodesOf(layer).stream()
-            .anyMatch(node -> engine.awaitsReboot(layer, node, context));
   }
 
   private List<Step> keys() {

@@ -13,13 +13,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The rules for problems that prevent automatic failover. */
 record PacemakerRules(Context context, Members members) {
 
   /** The findings for all members. */
   List<Finding> all() {
-    return members.nodes().stream().flatMap(node -> on(node).stream()).toList();
+    return Stream.concat(
+            new PendingReboot(context, members).refusals().stream(),
+            members.nodes().stream().flatMap(node -> on(node).stream()))
+        .toList();
   }
 
   private Optional<PacemakerFacts> seen(NodeName node) {

@@ -2,6 +2,7 @@ package io.cairn.engine.pacemaker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Health;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.Stack;
@@ -42,6 +43,13 @@ class SetupTest {
     return ENGINE.nodeStates(stack.context()).stream().map(NodeState::health).toList();
   }
 
+  private static List<String> errors(Stack stack) {
+    return ENGINE.check(stack.context()).stream()
+        .filter(finding -> finding.severity() == Finding.Severity.ERROR)
+        .map(finding -> finding.code() + " " + finding.place())
+        .toList();
+  }
+
   @Test
   void waitsUntilEveryNodeRunsXen() {
     Stack stack = xenPair("");
@@ -49,6 +57,19 @@ class SetupTest {
 
     stack.node("n2").reply("machine:run:web", "processor yes\n");
     assertThat(Stack.text(ENGINE.plan(stack.context()))).contains("authentication key");
+  }
+
+  @Test
+  void refusesAVmThatARunningPacemakerCouldNotStart() {
+    Stack stack = xenPair("");
+    stack.node("n1").reply("pacemaker:node", "decides\n");
+    assertThat(errors(stack)).as("only the standby lacks Xen").isEmpty();
+
+    stack.node("n1").reply("machine:run:web", "");
+    assertThat(errors(stack)).containsExactly("HA-21 n1: web");
+
+    stack.node("n1").reply("pacemaker:node", "");
+    assertThat(errors(stack)).as("the setup can wait").isEmpty();
   }
 
   @Test
