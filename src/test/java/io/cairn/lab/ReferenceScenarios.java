@@ -125,11 +125,13 @@ final class ReferenceScenarios {
 
     losesUnderLoad(lab, "drbd1", "drbd0");
     serve(lab, List.of("drbd0"));
+    lab.on("drbd0", "echo alone > /clustered/later && sync /clustered/later");
     // the fence device has powered the node on again
     lab.assertSettled();
 
     lab.blackout();
     serve(lab, heads);
+    assertThat(lab.on("drbd1", "cat /clustered/later")).isEqualTo("alone\n");
   }
 
   /**
@@ -218,8 +220,10 @@ final class ReferenceScenarios {
     return Long.parseLong(df.lines().toList().getLast().strip());
   }
 
+  /** Drops the page cache first, so that the page comes from the shared file system. */
   private static void serve(ReferenceSystem lab, List<String> heads) {
     for (String head : heads) {
+      lab.on(head, "echo 3 > /proc/sys/vm/drop_caches");
       assertThat(lab.on(head, "wget -q -T 300 -t 1 -O - http://localhost/page"))
           .isEqualTo("hello\n");
     }
