@@ -147,16 +147,26 @@ public record FailOver(
     };
   }
 
-  /** A replica that was disconnected before its peer died lacks the peer's later writes. */
+  /**
+   * A replica that was disconnected or detached before its peer died lacks the peer's later writes.
+   */
   private static String recoveryPoint(ManualFailover.Prospect.Possible takeover) {
     return takeover
         .reach()
         .map(
             last ->
-                "The replica on %s has all writes of %s until %s, %s ago, when they were last connected. Later writes are missing."
-                    .formatted(takeover.to(), names(takeover), last.at(), Prose.about(last.ago())))
+                "The replica on %1$s has all writes of %2$s until shortly before %3$s, %4$s ago, when %5$s. Any later writes of %2$s may be missing."
+                    .formatted(
+                        takeover.to(),
+                        names(takeover),
+                        last.at(),
+                        Prose.about(last.ago()),
+                        switch (last.end()) {
+                          case REPLICATION -> takeover.to() + " noticed the end of replication";
+                          case LOG -> "the log of an earlier boot of " + takeover.to() + " ends";
+                        }))
         .orElse(
-            "The kernel log of %s does not show when it was last connected to %s. Writes after that are missing from its replica."
+            "The kernel log of %s does not show when it was last in sync with %s. Writes of any age may be missing from its replica."
                 .formatted(takeover.to(), names(takeover)));
   }
 }

@@ -167,15 +167,24 @@ public record MaintainNode(Invocation invocation, String name, boolean offline) 
    */
   private static Context onceRejoined(Session session, NodeName node) {
     Context context = session.survey();
-    if (!context.isInStandby(node)) {
+    if (isAvailable(node, context)) {
       return context;
     }
-    session.say("Waiting for " + node + " to rejoin the cluster.");
-    if (!session.connection().await(Duration.ofMinutes(3), now -> !now.isInStandby(node))) {
+    if (!awaitMembership(session, node)) {
       throw new UserException(
           node + " has not rejoined the cluster. See 'cairn status', then run this again.");
     }
     return session.survey();
+  }
+
+  /** Waits until Pacemaker can run resources on the node; false if it still cannot. */
+  static boolean awaitMembership(Session session, NodeName node) {
+    session.say("Waiting for " + node + " to rejoin the cluster.");
+    return session.connection().await(Duration.ofMinutes(3), now -> isAvailable(node, now));
+  }
+
+  private static boolean isAvailable(NodeName node, Context context) {
+    return !context.isInStandby(node) && !PacemakerOperations.isOutsideCluster(node, context);
   }
 
   /** Sets or clears Pacemaker's standby attribute, if Pacemaker is running. */

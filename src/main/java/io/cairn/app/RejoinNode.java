@@ -6,6 +6,7 @@ import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.plan.SplitBrain;
+import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.operate.Move;
@@ -52,7 +53,12 @@ public record RejoinNode(Invocation invocation, String node, boolean offline) {
 
   /** The node has rejoined even if the resource cannot move. */
   private Result moveBack(Session session, Layer.Drbd away, NodeName home) {
-    return switch (Move.plan(session.survey(), away, home, MoveLayer.mode(offline))) {
+    Context context = session.survey();
+    if (PacemakerOperations.isOutsideCluster(home, context)) {
+      MaintainNode.awaitMembership(session, home);
+      context = session.survey();
+    }
+    return switch (Move.plan(context, away, home, MoveLayer.mode(offline))) {
       case Move.Prospect.Possible back -> MoveLayer.move(session, back);
       case Move.Prospect.AlreadyThere _ -> Result.DONE;
       case Move.Prospect.Impossible(var why, var correction) -> {

@@ -119,6 +119,8 @@ public enum Code implements MessageCode {
   DRBD_GROUP_SPLIT("DRBD-49", "A service's resources are primary on different nodes"),
   DRBD_GROUP_MEMBER_NOT_PRIMARY(
       "DRBD-50", "A resource must be primary before it joins a running one"),
+  DRBD_UNPROVED_REPLICA("DRBD-51", "The only attached replica may be stale"),
+  DRBD_OUTDATED_SCRIPT("DRBD-52", "The node's DRBD script needs an update"),
 
   EXPORT_FOREIGN("EXPORT-01", "The node's server has exports of its own"),
   EXPORT_NO_SECRET("EXPORT-02", "Password is not set"),
@@ -174,6 +176,8 @@ public enum Code implements MessageCode {
   HA_WATCHDOG_DISABLED("HA-19", "Watchdog fencing is not enabled in Pacemaker"),
   HA_UNMANAGED("HA-20", "Pacemaker does not manage a resource"),
   HA_NEEDS_REBOOT("HA-21", "Pacemaker cannot start a VM before its node is rebooted"),
+  HA_OUTDATED_SETUP("HA-22", "Automatic failover needs an update"),
+  HA_CIB_UNSAVED("HA-23", "Pacemaker does not save its configuration"),
 
   KVM_RUNS_TWICE("KVM-01", "Virtual machine runs on two nodes"),
   KVM_DISK_NOT_BLANK("KVM-02", "Disk of a virtual machine contains other data"),

@@ -1,10 +1,10 @@
 package io.cairn.operate;
 
 import io.cairn.engine.drbd.state.LastContact;
+import io.cairn.engine.drbd.state.ReplicaHistory;
 import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.DrbdOptions;
 import io.cairn.graph.Layer;
-import io.cairn.graph.NodeName;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * disconnected resource while it replicates the others, and the stale replica still calls itself
  * UpToDate. The kernel log is then the only evidence.
  *
- * @param contacts without the members for which the log of this boot shows no lost connection
+ * @param contacts without the members for which the log shows no contact
  */
 record GroupContact(DrbdGroup group, Map<Layer.Drbd, LastContact> contacts) {
   // DRBD notices a silent peer within twice ping-int plus ping-timeout: 22 s or 45 s with the
@@ -34,13 +34,11 @@ record GroupContact(DrbdGroup group, Map<Layer.Drbd, LastContact> contacts) {
     contacts = Collections.unmodifiableMap(new LinkedHashMap<>(contacts));
   }
 
-  static GroupContact ask(ClusterConnection site, DrbdGroup group, NodeName survivor) {
+  static GroupContact of(DrbdGroup group, Map<Layer.Drbd, ReplicaHistory> histories) {
     Map<Layer.Drbd, LastContact> contacts = new LinkedHashMap<>();
-    for (Layer.Drbd member : group.members()) {
-      site.ask(survivor, LastContact.question(member.name()))
-          .flatMap(LastContact::parse)
-          .ifPresent(contact -> contacts.put(member, contact));
-    }
+    histories.forEach(
+        (member, history) ->
+            history.lastContact().ifPresent(contact -> contacts.put(member, contact)));
     return new GroupContact(group, contacts);
   }
 
@@ -53,7 +51,8 @@ record GroupContact(DrbdGroup group, Map<Layer.Drbd, LastContact> contacts) {
 
   /** Whether the connections may have ended by different events: true if the log lacks one. */
   boolean differs() {
-    if (contacts.size() < group.members().size()) {
+    if (contacts.size() < group.members().size()
+        || contacts.values().stream().anyMatch(each -> each.end() == LastContact.End.LOG)) {
       return true;
     }
     List<LastContact> sorted =
@@ -77,6 +76,7 @@ record GroupContact(DrbdGroup group, Map<Layer.Drbd, LastContact> contacts) {
                 member.name()
                     + ": "
                     + Optional.ofNullable(contacts.get(member))
+                        .filter(contact -> contact.end() == LastContact.End.REPLICATION)
                         .map(LastContact::at)
                         .orElse("unknown"))
         .collect(Collectors.joining(", "));

@@ -1,12 +1,15 @@
 package io.cairn.operate;
 
 import io.cairn.engine.Context;
+import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.LastContact;
+import io.cairn.engine.drbd.state.ReplicaHistory;
 import io.cairn.engine.pacemaker.ManualTakeover;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.DrbdOptions;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LayerName;
 import io.cairn.graph.Manual;
 import io.cairn.graph.Node;
 import io.cairn.graph.NodeName;
@@ -16,7 +19,9 @@ import io.cairn.shell.Reply;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -133,6 +138,9 @@ public final class ManualFailover {
           takeovers.getFirst().instead(layer, alive.get(), context));
     }
     for (ResourceTakeover takeover : takeovers) {
+      if (takeover.isDown(context)) {
+        return down(takeover);
+      }
       Optional<String> state = takeover.unfit(context);
       if (state.isPresent()) {
         return unfit(takeover, state.get());
@@ -155,6 +163,14 @@ public final class ManualFailover {
     return judged(site, context, takeovers, dead, word);
   }
 
+  private static Prospect down(ResourceTakeover takeover) {
+    LayerName name = takeover.resource().name();
+    return new Prospect.Impossible(
+        "%s is down on %s, so the state of its replica is unknown.".formatted(name, takeover.to()),
+        "Bring it up, and run this again. On %s:\n  systemctl restart %s"
+            .formatted(takeover.to(), DrbdPaths.upUnit(name)));
+  }
+
   private static Prospect stale(ResourceTakeover takeover, Layer layer, DrbdGroup group) {
     String others = names(takeover.rivals());
     return new Prospect.Impossible(
@@ -164,10 +180,30 @@ public final class ManualFailover {
                 takeover.to(),
                 others,
                 group.hasSeveral() ? mixed(group) : ""),
-        """
-        Bring %s back: it has the latest writes. If it is lost for good, discard them:
-          cairn failover %s %s --accept-data-loss %s"""
-            .formatted(others, layer.name(), takeover.to(), layer.name()));
+        bringBack(takeover.rivals(), layer, takeover.to()));
+  }
+
+  private static Prospect missedWrites(
+      Layer.Drbd resource,
+      NodeName to,
+      List<NodeName> dead,
+      ReplicaHistory history,
+      DrbdGroup group) {
+    return new Prospect.Impossible(
+        "the replica of %s on %s is stale: the node's kernel log shows that the resource was in use without it%s, and shows no resync since.%s"
+            .formatted(
+                resource.name(),
+                to,
+                history.lastContact().map(last -> " after " + last.at()).orElse(""),
+                group.hasSeveral() ? mixed(group) : ""),
+        bringBack(dead, resource, to));
+  }
+
+  private static String bringBack(List<NodeName> dead, Layer layer, NodeName to) {
+    return """
+   Bring %1$s back: it has the latest writes. If it is lost for good, discard them:
+     cairn failover %2$s %3$s --accept-data-loss %2$s"""
+        .formatted(names(dead), layer.name(), to);
   }
 
   private static String mixed(DrbdGroup group) {
@@ -241,8 +277,21 @@ public final class ManualFailover {
         Plan.of(
             new ManualTakeover(context, to)
                 .steps(dead, resources, each -> word.givesUp(each, context.cluster())));
-    GroupContact contact =
-        GroupContact.ask(site, context.cluster().groupOf(resources.getFirst()), to);
+    DrbdGroup group = context.cluster().groupOf(resources.getFirst());
+    Map<Layer.Drbd, ReplicaHistory> histories = new LinkedHashMap<>();
+    for (Layer.Drbd member : group.members()) {
+      ReplicaHistory history =
+          site.ask(to, ReplicaHistory.question(member.name()))
+              .map(ReplicaHistory::parse)
+              .orElse(ReplicaHistory.UNKNOWN);
+      if (history.status() == ReplicaHistory.Status.STALE
+          && !dead.isEmpty()
+          && !word.givesUp(member, context.cluster())) {
+        return missedWrites(member, to, dead, history, group);
+      }
+      histories.put(member, history);
+    }
+    GroupContact contact = GroupContact.of(group, histories);
     if (needsSameContact(resources.getFirst(), to, context, word) && contact.differs()) {
       return lostAtDifferentTimes(contact, to, dead);
     }

@@ -3,6 +3,8 @@ package io.cairn.operate;
 import io.cairn.engine.Context;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
+import io.cairn.engine.pacemaker.ManualTakeover;
+import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;
@@ -153,7 +155,14 @@ public final class Move {
             shift.to() + " is in standby: Pacemaker would stop the resource there.",
             "When the maintenance is finished: cairn maintain " + shift.to() + " --done");
       }
-      Optional<LayerState> target = target(context, shift);
+      if (PacemakerOperations.isOutsideCluster(shift.to(), context)
+          || new ManualTakeover(context, shift.to()).isUnknown()) {
+        return new Prospect.Impossible(
+            shift.to()
+                + " is not an online member of the Pacemaker cluster: nothing would monitor the resource there.",
+            "If the node has just booted, wait until it has joined. Otherwise 'cairn apply' starts Pacemaker.");
+      }
+      Optional<LayerState> target = state(context, shift.resource(), shift.to());
       if (target.isEmpty() || target.get().health() != Health.OK) {
         return new Prospect.Impossible(
             shift.resource().name()
@@ -162,6 +171,16 @@ public final class Move {
                 + " is not ready to take over: "
                 + target.map(state -> state.role() + ", " + state.detail()).orElse("state unknown"),
             "Wait until 'cairn status' shows it in sync, or fix the problem that it reports.");
+      }
+      // the target notices a lost connection seconds later
+      if (target.get().replica().isPresent()
+          && state(context, shift.resource(), shift.from())
+              .flatMap(LayerState::replica)
+              .filter(source -> !source.isConnected())
+              .isPresent()) {
+        return new Prospect.Impossible(
+            shift.resource().name() + " on " + shift.from() + " has lost its peer.",
+            "Wait until 'cairn status' shows it in sync.");
       }
     }
     NodeName to = shifts.getFirst().to();
@@ -173,10 +192,9 @@ public final class Move {
     return new Prospect.Possible(base, from, to, shifts, plan, vm);
   }
 
-  private static Optional<LayerState> target(Context context, ResourceRelocation shift) {
-    Layer.Drbd resource = shift.resource();
+  private static Optional<LayerState> state(Context context, Layer.Drbd resource, NodeName node) {
     return context.engines().of(resource).states(context).stream()
-        .filter(state -> state.layer().equals(resource.name()) && state.node().equals(shift.to()))
+        .filter(state -> state.layer().equals(resource.name()) && state.node().equals(node))
         .findFirst();
   }
 

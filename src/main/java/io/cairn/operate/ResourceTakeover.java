@@ -69,7 +69,8 @@ record ResourceTakeover(Layer.Drbd resource, NodeName to, List<NodeName> rivals,
             .allMatch(
                 far ->
                     context.facts(far).isPresent()
-                        && !ResourceRelocation.primaries(context, resource).contains(far));
+                        && !ResourceRelocation.primaries(context, resource).contains(far)
+                        && !DRBD.lostDiskAsHolder(resource, far, context));
     return consents
         ? new ResourceTakeover(resource, to, List.of(), Peer.CONSENTS)
         : new ResourceTakeover(resource, to, rivals, Peer.DEAD);
@@ -92,6 +93,11 @@ record ResourceTakeover(Layer.Drbd resource, NodeName to, List<NodeName> rivals,
     return peer == Peer.DEAD ? DRBD.unfitAlone(resource, to, context) : Optional.empty();
   }
 
+  /** A stacked resource does not count on the pair, where it comes up with its lower resource. */
+  boolean isDown(Context context) {
+    return !pair(resource, context.cluster()).contains(to) && DRBD.isDown(resource, to, context);
+  }
+
   /** Whether it is known that a rival continued without this replica. */
   boolean isStale(Context context) {
     return peer == Peer.DEAD
@@ -104,6 +110,10 @@ record ResourceTakeover(Layer.Drbd resource, NodeName to, List<NodeName> rivals,
     if (context.facts(alive).isEmpty()) {
       return "Give Cairn SSH access to that node first: "
           + context.observed().unreachable().get(alive);
+    }
+    if (DRBD.lostDiskAsHolder(resource, alive, context)) {
+      return "Attach the disk of %1$s again. Or power %1$s off, and run this again."
+          .formatted(alive);
     }
     if (DRBD.awaitsFencing(resource, to, context)
         || (ResourceRelocation.primaries(context, resource).isEmpty()

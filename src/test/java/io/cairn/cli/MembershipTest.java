@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node that has just booted runs Pacemaker before it and its board can be counted on. */
 class MembershipTest {
-  private static final Path DONE = Path.of("src/test/resources/cases/plan/automatic/format-2");
+  private static final Path DONE = Path.of("src/test/resources/cases/plan/automatic/witness");
 
   @ParameterizedTest
   @CsvSource({
@@ -58,7 +58,8 @@ class MembershipTest {
   @Test
   void nodesKeepTheirPlaces(@TempDir Path folder) throws IOException {
     Planner.Result planned =
-        Planner.plan(context(folder, "(?m)^(  db1: .*\n)(  db2: .*\n)", "$2$1"));
+        Planner.plan(
+            context(folder, "(?m)^(  db1:\n(?:    .*\n)+)(  db2:\n(?:    .*\n)+)", "$2$1"));
     assertThat(planned.isRefused()).isTrue();
     assertThat(planned.findings()).extracting(Finding::code).containsExactly("HA-08");
   }

@@ -36,8 +36,8 @@ class GroupContactTest {
         ((ParseResult.Parsed) ClusterFile.parse("cluster.yaml", text)).file().cluster();
     DrbdGroup group = cluster.groupOf((Layer.Drbd) cluster.layer(new LayerName("r0")));
     Map<Layer.Drbd, LastContact> contacts = new HashMap<>();
-    contacts.put(group.first(), new LastContact(first, Duration.ZERO));
-    contacts.put(group.last(), new LastContact(last, Duration.ZERO));
+    contacts.put(group.first(), new LastContact(first, Duration.ZERO, LastContact.End.REPLICATION));
+    contacts.put(group.last(), new LastContact(last, Duration.ZERO, LastContact.End.REPLICATION));
     contacts.values().removeIf(contact -> contact.at().isEmpty());
 
     assertThat(new GroupContact(group, contacts).differs()).isEqualTo(differs);

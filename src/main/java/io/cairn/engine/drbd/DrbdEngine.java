@@ -9,6 +9,7 @@ import io.cairn.engine.DiskState;
 import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.Measured;
+import io.cairn.engine.Measured.Measurement;
 import io.cairn.engine.NodeLifecycle;
 import io.cairn.engine.PendingInsertion;
 import io.cairn.engine.Requirements;
@@ -279,6 +280,21 @@ public final class DrbdEngine
         .map(minor -> minor.disk().local())
         .filter(disk -> disk == DiskState.INCONSISTENT || disk.isDetached())
         .map(DiskState::toString);
+  }
+
+  /** Whether the node has the holder marker, but not its disk, which may have the latest writes. */
+  public boolean lostDiskAsHolder(Layer.Drbd resource, NodeName node, Context context) {
+    return view(resource, context)
+        .on(node)
+        .filter(on -> on.known().mark().isPresent())
+        .flatMap(ResourceView.OnNode::minor)
+        .filter(minor -> minor.disk().local().isDetached())
+        .isPresent();
+  }
+
+  /** Whether the resource is down on a node that answers. */
+  public boolean isDown(Layer.Drbd resource, NodeName node, Context context) {
+    return view(resource, context).on(node).filter(on -> on.minor().isEmpty()).isPresent();
   }
 
   /** Whether DRBD knows that the replica on that node is outdated. */

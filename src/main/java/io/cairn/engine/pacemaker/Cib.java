@@ -5,6 +5,7 @@ import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Pacemaker's configuration ("Pacemaker Explained", 2.1). Entries that an administrator has added
@@ -61,15 +62,29 @@ record Cib(Members members, OperationTimeouts limits) {
     // above this load Pacemaker serializes its actions; and right after a node failure, every
     // process that waits for DRBD counts as load (proc_loadavg(5))
     options.addAll(List.of("load-threshold", "1000%"));
-    // Without quorum a stop would block: in DRBD's suspended I/O, or in GFS2's locks (Clusters from
-    // Scratch, "Convert Storage to Active/Active"). The other side fences before it takes over.
-    if (members.witness().isPresent()
-        || members.nodes().size() > 2
-        || members.resources().stream().anyMatch(Layer.Drbd::isShared)) {
-      options.addAll(List.of("no-quorum-policy", "freeze"));
-    }
+    noQuorumPolicy(members)
+        .ifPresent(policy -> options.addAll(List.of("no-quorum-policy", policy)));
     return CibElement.of("cluster_property_set", "id", "cairn-options")
         .with(CibElement.pairs("cairn-options", options.toArray(String[]::new)));
+  }
+
+  /** What a node does without quorum; empty for two nodes alone, which never lose it. */
+  static Optional<String> noQuorumPolicy(Members members) {
+    // The peer counts this node as reset once stonith-watchdog-timeout has passed, whoever had
+    // quorum
+    // meanwhile (fenced_remote.c, remote_op_watchdog_done). With any other policy, SBD cancels the
+    // reset when quorum
+    // returns (sbd-pacemaker.c, compute_status). Pacemaker 3 also calls this value "fence".
+    if (members.haveWatchdogs()) {
+      return Optional.of("suicide");
+    }
+    // A stop would block: in DRBD's suspended I/O, or in GFS2's locks (Clusters from Scratch,
+    // "Convert Storage to Active/Active"). The other side fences before it takes over.
+    boolean freezes =
+        members.witness().isPresent()
+            || members.nodes().size() > 2
+            || members.resources().stream().anyMatch(Layer.Drbd::isShared);
+    return freezes ? Optional.of("freeze") : Optional.empty();
   }
 
   private List<CibElement> stacks() {

@@ -131,7 +131,7 @@ public record ManualTakeover(Context context, NodeName survivor) {
                 Command.script(
                     """
                     bans=/var/lib/cairn/pacemaker/behind
-                    mkdir -p $bans; echo %1$s > $bans/%2$s; sync $bans/%2$s $bans
+                    mkdir -p $bans && echo %1$s > $bans/%2$s && sync $bans/%2$s $bans || true
                     crm_attribute --node %1$s --name %3$s --update yes --lifetime forever"""
                         .formatted(peer, resource.name(), Cib.behind(resource))))
         .toList();

@@ -80,14 +80,28 @@ record OutageRules(Context context, Members members, NodeName node, PacemakerFac
       return Optional.empty();
     }
     return Optional.of(
-        Finding.warning(Code.HA_RUNS_NOWHERE)
+        (isOnlyReplicaBanned(resource, states)
+                ? Finding.error(Code.HA_RUNS_NOWHERE)
+                : Finding.warning(Code.HA_RUNS_NOWHERE))
             .at(Location.of(resource.name()))
             .saw("no replica is known to be current", "a primary")
             .because(
-                "Pacemaker starts the resource once the replicas have connected.",
+                "Pacemaker starts the resource once both replicas are attached and connected.",
                 "Repair the replication link or the disk. If you cannot, power off the node with the"
-                    + " older or broken replica, and name the other one:\n  cairn failover %s NODE"
+                    + " older or missing replica, and name the other one:\n  cairn failover %s NODE"
                         .formatted(resource.name())));
+  }
+
+  /** No plan may then rebuild the other replica from it. */
+  private boolean isOnlyReplicaBanned(Layer.Drbd resource, List<LayerState> states) {
+    List<LayerState> attached =
+        states.stream()
+            .filter(
+                state -> state.replica().filter(replica -> replica.disk().isDetached()).isEmpty())
+            .toList();
+    return attached.size() == 1
+        && seen.isBehind(attached.getFirst().node(), resource)
+        && !context.mayDestroy(resource);
   }
 
   private boolean isUnusable(Layer.Drbd resource, NodeName of) {

@@ -96,6 +96,10 @@ record PacemakerFacts(
     return words.contains("sbd of cairn");
   }
 
+  boolean hasUnsavedCib() {
+    return words.contains("cib unsaved");
+  }
+
   boolean hasSoftdog() {
     return words.contains(WATCHDOG + "Software Watchdog");
   }
@@ -251,6 +255,19 @@ record PacemakerFacts(
                 all.all("nvpair").stream()
                     .noneMatch(
                         pair -> "stonith-watchdog-timeout".equals(pair.attributes().get("name"))));
+  }
+
+  /** The value of one of Cairn's cluster options. */
+  Optional<String> option(String name) {
+    return configuration.stream()
+        .flatMap(all -> all.all("nvpair").stream())
+        .map(CibElement::attributes)
+        .filter(
+            pair ->
+                name.equals(pair.get("name"))
+                    && pair.getOrDefault("id", "").startsWith(CibElement.OURS))
+        .map(pair -> pair.getOrDefault("value", ""))
+        .findFirst();
   }
 
   private List<CibElement> all(String tag) {

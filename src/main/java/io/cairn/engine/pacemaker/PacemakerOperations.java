@@ -14,6 +14,12 @@ import java.util.Optional;
 
 /** The operations outside plans that a cluster with automatic failover needs. */
 public final class PacemakerOperations {
+  /**
+   * Shell that makes Pacemaker save the CIB again (daemons/based/pacemaker-based.c,
+   * cib_enable_writes).
+   */
+  public static final String SAVE_CIB = "killall -PIPE pacemaker-based; cibadmin --bump";
+
   private PacemakerOperations() {}
 
   /** The cluster members; none with manual failover. */
@@ -103,6 +109,15 @@ public final class PacemakerOperations {
   public static boolean isDown(NodeName node, Context context) {
     return running(context).isEmpty()
         && seen(node, context).filter(PacemakerFacts::decides).isPresent();
+  }
+
+  /** Whether Pacemaker is in charge of the node, but would not monitor a resource there now. */
+  public static boolean isOutsideCluster(NodeName node, Context context) {
+    return members(context.cluster()).contains(node)
+        && seen(node, context)
+            .filter(PacemakerFacts::decides)
+            .filter(seen -> !(seen.isUp() && seen.sees(node) && seen.hasQuorum()))
+            .isPresent();
   }
 
   /** Puts that node into standby, or takes it out. */

@@ -10,6 +10,7 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.SecretFile;
 import io.cairn.engine.step.Step;
+import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.graph.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,6 +101,9 @@ record PacemakerPlanner(Context context, Members members) {
     }
     for (ManagedFile file : Scripts.all(members, node, context.engines())) {
       put(file, facts, commands, why);
+    }
+    if (commands.contains(Command.put(Qdevice.DROP_IN)) && PacemakerFacts.of(facts).decides()) {
+      commands.add(UnitCommands.RELOAD);
     }
     return commands.isEmpty()
         ? Optional.empty()

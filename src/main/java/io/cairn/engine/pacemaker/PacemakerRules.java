@@ -46,6 +46,7 @@ record PacemakerRules(Context context, Members members) {
                   "'cairn apply' starts Pacemaker. To see why it stopped: journalctl -u corosync -u pacemaker"));
     }
     List<Finding> findings = new QuorumRules(members, node, seen).all();
+    findings.addAll(new BanRules(members, node, context.facts(node).orElseThrow()).all());
     for (Layer.Drbd resource : members.resources()) {
       seen.startFailure(resource).ifPresent(why -> findings.add(startFailed(node, resource, why)));
     }

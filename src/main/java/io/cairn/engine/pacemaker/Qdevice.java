@@ -4,7 +4,9 @@ import io.cairn.engine.Context;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.Step;
+import io.cairn.engine.systemd.Units;
 import io.cairn.graph.NodeName;
 import io.cairn.shell.Reply;
 import io.cairn.shell.Shell;
@@ -23,6 +25,23 @@ record Qdevice(Context context, Members members, NodeName witness) {
   static final Command ENABLE =
       Command.exec("systemctl", "add-wants", "--quiet", "--", "corosync.service", UNIT);
   static final Command DISABLE = Command.exec("systemctl", "disable", "--quiet", "--", UNIT);
+
+  /**
+   * With watchdogs, no node may lose quorum even for a moment. A node that asks the witness before
+   * it has met its peer can take the vote from that peer (qnetd-algo-ffsplit.c).
+   */
+  static final ManagedFile DROP_IN =
+      ManagedFile.whole(
+          Units.path(UNIT) + ".d/cairn.conf",
+          """
+          # The last node must keep its quorum until Pacemaker has stopped.
+          [Unit]
+          Before=pacemaker.service
+
+          # Join the peer, if it is there, before competing with it for the witness's vote.
+          [Service]
+          ExecStartPre=-/usr/bin/timeout 15 /bin/sh -c 'until corosync-quorumtool -s | grep -q "^Nodes: *2"; do sleep 1; done'
+          """);
 
   private static final String SERVER = "corosync-qnetd.service";
   private static final String SERVER_DB = "/etc/corosync/qnetd/nssdb";

@@ -55,7 +55,8 @@ record RollingRestart(Context context, Members members) {
     for (Daemons daemons : all()) {
       if (isAllAtOnce && daemons.leavesCluster()) {
         steps.add(stop(daemons.node()));
-        before.add(stopped(daemons.node()));
+        steps.add(leave(daemons.node()));
+        before.add(left(daemons.node()));
       } else if (!daemons.leavesCluster()) {
         before.add(Condition.member(daemons.node()));
       }
@@ -107,5 +108,21 @@ record RollingRestart(Context context, Members members) {
         .nodes()
         .forEach(each -> step.needs(Qdevice.certified(each), Condition.node("packages", each)));
     return step.build();
+  }
+
+  private static Condition left(NodeName node) {
+    return new Condition("corosync stopped on " + node);
+  }
+
+  /** A restarted node that got quorum from this Corosync would reset itself when that stops. */
+  private Step leave(NodeName node) {
+    return Step.node("pacemaker", "stop-corosync", node)
+        .says("Stop Corosync", "Pacemaker is stopped on all nodes")
+        .mark(PlanSymbol.CHANGE)
+        .effect(Effect.DISRUPTIVE)
+        .runs(Command.exec("systemctl", "stop", "--", "corosync.service"))
+        .needs(members.nodes().stream().map(RollingRestart::stopped).toList())
+        .provides(left(node))
+        .build();
   }
 }

@@ -44,15 +44,31 @@ final class Scripts {
         List.of(
             replica(),
             script(LIBRARY + "health.sh", health()),
-            program(NODE_AGENT, text("node.sh")),
-            program(
-                AGENTS + "stack",
-                text("stack.sh").replace("# PAIRS\n", StackedPairAgent.handOver(members))),
+            nodeAgent(),
+            stackAgent(members),
             program(FenceAgent.PATH, FenceAgent.TEXT),
             program(POWER_ON, text("power-on.sh")),
             fencePeer(),
             script(HOLD, text("pacemaker.sh"))));
+    if (members.haveWatchdogs() && members.witness().isPresent()) {
+      all.add(Qdevice.DROP_IN);
+    }
     return all;
+  }
+
+  /** The scripts that decide whether a replica may take over. */
+  static List<ManagedFile> deciding(Members members) {
+    return List.of(replica(), nodeAgent(), stackAgent(members), fencePeer());
+  }
+
+  private static ManagedFile nodeAgent() {
+    return program(NODE_AGENT, text("node.sh"));
+  }
+
+  private static ManagedFile stackAgent(Members members) {
+    return program(
+        AGENTS + "stack",
+        text("stack.sh").replace("# PAIRS\n", StackedPairAgent.handOver(members)));
   }
 
   static ManagedFile replica() {

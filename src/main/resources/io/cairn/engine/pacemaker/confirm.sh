@@ -24,6 +24,8 @@ until is_quorate; do
   waited=$((waited + 1)); sleep 1
 done
 # A returning node must not bring back its own configuration, in which this one may be banned: the higher admin_epoch wins
-# (Pacemaker Explained, "CIB Properties").
+# (Pacemaker Explained, "CIB Properties"). The dead node has raised its own with each ban, and perhaps in an earlier
+# failover, so this one follows the clock. The offset keeps it within 31 bits.
 epoch=$(cibadmin --query --xpath /cib --no-children | sed -n 's/.* admin_epoch="\([0-9]*\)".*/\1/p')
-cibadmin --modify --xml-text "<cib admin_epoch=\"$((epoch + 1))\"/>"
+clock=$(($(date +%s) - 1700000000))
+cibadmin --modify --xml-text "<cib admin_epoch=\"$((clock > epoch + 100 ? clock : epoch + 100))\"/>"

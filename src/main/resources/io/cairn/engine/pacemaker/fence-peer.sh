@@ -47,6 +47,15 @@ peer_knows_its_ban() {
   esac
 }
 
+# The absent peer's CIB lacks the ban, and must lose when the peer returns: the higher admin_epoch wins (Pacemaker
+# Explained, "CIB Properties").
+outrank_peer() {
+  epoch=$(cibadmin --query --xpath /cib --no-children 2> /dev/null) || return 1
+  epoch=${epoch#*' admin_epoch="'}
+  epoch=${epoch%%[!0-9]*}
+  cibadmin --modify --xml-text "<cib admin_epoch=\"$((epoch + 1))\"/>" > /dev/null 2>&1
+}
+
 # Dual primary: only one node can continue. The first node acts sooner, so that they do not fence each other; it may have to
 # wait for up to 30 s, see fence_cairn.
 fence_peer() {
@@ -85,7 +94,7 @@ while [ -n "$state" ] && ! is_connected && { is_primary || [ $tries -lt 300 ]; }
   if [ $seen = unknown ] || ! is_unbanned "$self"; then
     : # if two nodes banned each other, both would write
   elif [ $seen = offline ]; then
-    if ban_peer; then
+    if ban_peer && outrank_peer; then
       say warning "$peer is fenced or shut down, and may not take over until it is resynchronized"
       exit 7
     fi

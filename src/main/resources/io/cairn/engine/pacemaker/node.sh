@@ -20,9 +20,27 @@ publish() { # NAME VALUE; fails if the value is unchanged
 }
 
 record_proof() {
+  [ "$proof" != expired ] || rm -f "$run/current-$resource"
+  case $replica in
+    unusable | remote) [ -z "$proof" ] || rm -f "$run/current-$resource" ;;
+    *) if is_connected || is_primary; then echo connected > "$run/current-$resource"; fi ;;
+  esac
+}
+
+# DRBD calls no handler if the peer disconnects cleanly, or loses its disk (drbd_receiver.c, conn_disconnect).
+ban_stale_peer() {
   case $state in
-    *' ds:UpToDate/'*) if is_connected || is_primary; then echo connected > "$run/current-$resource"; fi ;;
-    *) if is_connected || [ "$proof" = connected ]; then rm -f "$run/current-$resource"; fi ;;
+    *' ro:Primary/Unknown ds:UpToDate/Outdated '* | *' ro:Primary/Secondary ds:UpToDate/Diskless '*)
+      is_unbanned "$peer" && is_unbanned "$self" && ban_peer &&
+        say warning "the replica on $peer misses writes, and may not take over until it is resynchronized" ;;
+  esac
+}
+
+# DRBD's metadata keeps the ban even if the CIB is not saved, or is replaced by the peer's.
+outdate_if_banned() {
+  case $state in
+    *' ro:Secondary/Unknown ds:UpToDate/DUnknown '* | *' ro:Secondary/Unknown ds:Consistent/DUnknown '*)
+      [ "$(ban_of "$self")" = yes ] && drbdadm outdate "$resource" > /dev/null 2>&1 && read_state ;;
   esac
 }
 
@@ -77,6 +95,8 @@ report() {
   for resource in $resources; do
     [ -e "/etc/drbd.d/$resource.res" ] || continue
     read_state
+    ban_stale_peer
+    outdate_if_banned
     judge_replica
     record_proof
     publish "cairn-replica-$resource" "$replica"
@@ -85,6 +105,8 @@ report() {
     publish "cairn-trouble-$resource" $trouble
     compare_with_peer
   done
+  # see read_proof
+  [ ! -e "$run/member" ] || echo "$since_boot" > "$run/member"
   return 0
 }
 

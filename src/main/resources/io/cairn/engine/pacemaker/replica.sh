@@ -26,15 +26,17 @@ read_state() {
 
 is_primary() { case $state in *' ro:Primary/'*) ;; *) return 1 ;; esac; }
 is_connected() { case $state in *' ro:'*'/Primary '* | *' ro:'*'/Secondary '*) ;; *) return 1 ;; esac; }
+is_peer_diskless() { case $state in *'/Diskless '* | *'/Failed '*) ;; *) return 1 ;; esac; }
 # Any primary resource of the node: a stacked one shows no flag while the one below it is suspended.
 is_suspended() { [ -n "$suspended" ]; }
 is_member() { crm_node --partition | tr ' ' '\n' | grep -qxF "$1"; }
 
 # A ban is the permanent node attribute cairn-behind-RESOURCE, set by the peer before it writes alone.
 # False while the CIB cannot be read: crm_attribute exits with 105 then, as for a missing attribute, but prints no default.
-is_unbanned() { [ "$(crm_attribute --node "$1" --name "cairn-behind-$resource" --query --quiet --default no 2> /dev/null)" = no ]; }
+is_unbanned() { [ "$(ban_of "$1")" = no ]; }
+ban_of() { crm_attribute --node "$1" --name "cairn-behind-$resource" --query --quiet --default no 2> /dev/null; }
 
-# Only the node that set a ban lifts it. The lock keeps the lifting from racing with the ban for a new disconnect.
+# A node bans only its peer, and lifts only that ban. The lock keeps the lifting from racing with the ban for a new disconnect.
 ban_peer() {
   (
     flock 7
@@ -46,17 +48,35 @@ ban_peer() {
 }
 
 lift_ban() {
-  crm_attribute --node "$(cat "$bans/$resource")" --name "cairn-behind-$resource" --delete > /dev/null 2>&1 &&
-    rm -f "$bans/$resource"
+  crm_attribute --node "$peer" --name "cairn-behind-$resource" --delete > /dev/null 2>&1 && rm -f "$bans/$resource"
 }
 
+# The two files save a query in each monitor. The first is missing or empty if its file system was full, and missing if a
+# returning node's CIB has brought an old ban back.
 lift_ban_if_in_sync() {
-  [ -s "$bans/$resource" ] || return 0
+  [ -e "$bans/$resource" ] || grep -qsF "name=\"cairn-behind-$resource\"" /var/lib/pacemaker/cib/cib.xml || return 0
   (
     flock --nonblock 7 || exit 0
     read_state
     case $state in 'cs:Connected '*' ds:UpToDate/UpToDate '*) lift_ban ;; esac
   ) 7> "$run/ban-$resource.lock"
+}
+
+# Sets $proof. The proof "connected" needs a node agent that withdraws it, so it expires while no monitor runs, as in the
+# cluster's maintenance mode. The limit is the monitor's timeout.
+read_proof() {
+  proof='' monitored=''
+  [ ! -e "$run/current-$resource" ] || read -r proof < "$run/current-$resource"
+  [ ! -s "$run/member" ] || read -r monitored < "$run/member"
+  IFS=. read -r since_boot _ < /proc/uptime
+  [ "$proof" != connected ] || [ $((since_boot - ${monitored:-$since_boot})) -le 120 ] || proof=expired
+}
+
+# Whether the peer is banned in a CIB that both nodes share, and this replica has a bitmap UUID: DRBD sets one before it
+# writes without the peer's disk (drbd_state.c, after_state_ch). Neither is a proof alone.
+is_peer_known_stale() {
+  [ "$(ban_of "$peer")" = yes ] && is_member "$peer" && ids=$(drbdadm get-gi "$resource/0" < /dev/null) || return 1
+  case ${ids#*:} in 0000000000000000:*) return 1 ;; esac
 }
 
 # Sets $replica:
@@ -69,15 +89,23 @@ lift_ban_if_in_sync() {
 # to be older, or if the two were connected since this node joined: then $run/current-RESOURCE exists. After a crash DRBD
 # reports Consistent for a current and a stale replica alike (drbd_nl.c, drbd_adm_attach); the word "operator" in that file,
 # from 'cairn failover', decides then.
+#
+# A connection to a diskless peer proves nothing: DRBD compares no UUIDs, and calls any consistent disk UpToDate
+# (drbd_receiver.c, receive_state; drbd_state.c, sanitize_state). So a diskless node may stay primary, but not become it.
 judge_replica() {
-  proof=''
-  [ ! -e "$run/current-$resource" ] || read -r proof < "$run/current-$resource"
+  read_proof
   replica=unusable
-  if is_connected; then
+  if is_peer_diskless; then
+    case $proof:$state in
+      *' ro:Primary/'*' ds:UpToDate/'* | connected:*' ds:UpToDate/'*) replica=usable ;;
+      *' ds:UpToDate/'*) ! is_peer_known_stale || replica=usable ;;
+    esac
+  elif is_connected; then
     case $state in
       'cs:Connected '*' ds:UpToDate/UpToDate '*) replica=uptodate ;;
       *' ds:UpToDate/'*) replica=usable ;;
-      *' ds:'*'/UpToDate '*) replica=remote ;;
+      *' ro:Secondary/'*' ds:Diskless/'* | *' ro:Secondary/'*' ds:Failed/'*) ;;
+      *' ds:'*'/UpToDate '*) [ "$(ban_of "$peer")" = yes ] || replica=remote ;;
     esac
   else
     case $proof:$state in

@@ -96,23 +96,16 @@ monitor() {
   done
 }
 
-# DRBD refuses promotion until it notices the dead peer, up to 22 s with a ping-int of 10 s (drbd.conf-8.4(5)). Watchdog
-# fencing takes longer than that, and is only assumed: a peer that is still connected then is alive.
-drop_fenced_peer() {
-  [ ! -e /etc/systemd/system/corosync.service.d/cairn-watchdog.conf ] || return 0
-  case $state in 'cs:Connected ro:Secondary/Primary '*) ;; *) return 0 ;; esac
-  is_member "$peer" || drbdadm disconnect --force "$resource" > /dev/null 2>&1
-}
-
+# A peer that DRBD shows as primary is never disconnected by force: it may be alive outside the cluster. Each attempt
+# makes DRBD ping the peer, and drop a dead one (drbd_nl.c, drbd_set_role).
 promote() {
-  old_ban=$(cat "$bans/$resource" 2> /dev/null)
-  drop_fenced_peer
+  old_ban=$(ls "$bans/$resource" 2> /dev/null)
   tries=0
   until systemctl start -- "$primary"; do
     tries=$((tries + 1))
     if [ $tries -ge 20 ]; then
       # nothing was written here, so the peer has not fallen behind
-      [ -n "$old_ban" ] || [ ! -s "$bans/$resource" ] || lift_ban
+      [ -n "$old_ban" ] || [ ! -e "$bans/$resource" ] || lift_ban
       return 1
     fi
     sleep 1

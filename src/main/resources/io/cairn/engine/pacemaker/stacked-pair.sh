@@ -47,6 +47,8 @@ promote() {
 # Only on the second monitor run: if the third node was primary, it promotes itself again within 15 s.
 take_if_free() {
   case $(state) in
+    # beside a diskless third node, DRBD calls a stale replica UpToDate too
+    *'/Diskless '* | *'/Failed '*) rm -f "$free"; return 0 ;;
     *' ro:Secondary/Secondary ds:UpToDate/'*) ;;
     *) rm -f "$free"; return 0 ;;
   esac
@@ -82,7 +84,7 @@ start() {
     systemctl start -- "$target"
     stack start "$upper"
   else
-    say warning 'the third node may be primary: not starting the resource until that node is seen as secondary'
+    say warning 'the third node may be primary: not starting the resource until that node is seen as secondary, with its disk'
   fi
 }
 

@@ -37,6 +37,8 @@ record AgentBed(Path root) {
       bed.program(tool, "");
     }
     bed.program("crm_attribute", "case $* in *'--default no') echo no ;; esac");
+    bed.program("cibadmin", "echo '<cib epoch=\"9\" admin_epoch=\"2\"/>'");
+    bed.program("drbdadm", "");
     return bed;
   }
 

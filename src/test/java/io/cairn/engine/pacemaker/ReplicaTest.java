@@ -41,6 +41,10 @@ class ReplicaTest {
     "Connected, Secondary/Primary, UpToDate/UpToDate, uptodate",
     "SyncSource, Primary/Secondary, UpToDate/Inconsistent, usable",
     "Connected, Primary/Secondary, Diskless/UpToDate, remote",
+    "Connected, Secondary/Secondary, Diskless/UpToDate, unusable",
+    "Connected, Secondary/Secondary, UpToDate/Diskless, unusable",
+    "Connected, Primary/Secondary, UpToDate/Diskless, usable",
+    "SyncTarget, Secondary/Secondary, Inconsistent/UpToDate, remote",
     "WFConnection, Secondary/Unknown, UpToDate/Outdated, usable",
     "WFConnection, Primary/Unknown, UpToDate/DUnknown, usable",
     "WFConnection, Secondary/Unknown, UpToDate/DUnknown, unusable",
@@ -200,6 +204,62 @@ class ReplicaTest {
         "usr/local/lib/cairn/ask.sh",
         "resource=r0; . usr/local/lib/cairn/replica.sh; read_state; is_suspended");
     assertThat(node.run("ask.sh")).isEqualTo(exit);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Connected ro:Primary/Secondary ds:Diskless",
+    "SyncTarget ro:Secondary/Secondary ds:Inconsistent"
+  })
+  void nothingIsReadFromABannedPeer(String state) throws Exception {
+    node.drbd("cs:" + state + "/UpToDate C r-----");
+    node.program("crm_attribute", "case $2 in a) echo no ;; b) echo yes ;; esac");
+
+    node.run("node.sh", "start");
+
+    assertThat(node.calls()).contains("attrd_updater --name cairn-replica-r0 --update unusable");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "WFConnection ro:Primary/Unknown ds:UpToDate/Outdated, true",
+    "Connected ro:Primary/Secondary ds:UpToDate/Diskless, true",
+    "Connected ro:Secondary/Secondary ds:UpToDate/Diskless, false",
+    "Connected ro:Primary/Primary ds:UpToDate/Diskless, false"
+  })
+  void aPrimaryBansAPeerForWhichDrbdCallsNoHandler(String state, boolean bans) throws Exception {
+    node.drbd("cs:" + state + " C r-----");
+
+    node.run("node.sh", "start");
+
+    assertThat(node.calls().contains(BAN)).isEqualTo(bans);
+  }
+
+  @Test
+  void aProofExpiresWhileNoMonitorRuns() throws Exception {
+    node.drbd(IN_SYNC);
+    node.run("node.sh", "start");
+    node.drbd(ALONE);
+    node.clock(1121);
+    assertThat(promotion()).isEqualTo(1);
+
+    node.run("node.sh", "monitor");
+
+    assertThat(promotion()).isEqualTo(1);
+  }
+
+  @Test
+  void aProofLastsWhileMonitorsRun() throws Exception {
+    node.drbd(IN_SYNC);
+    node.run("node.sh", "start");
+    node.drbd(ALONE);
+    node.clock(1100);
+    node.run("node.sh", "monitor");
+    node.clock(1200);
+
+    assertThat(promotion()).isEqualTo(7);
+    assertThat(node.calls())
+        .containsSubsequence(BAN, "cibadmin --modify --xml-text <cib admin_epoch=\"3\"/>");
   }
 
   private int promotion() throws Exception {

@@ -87,6 +87,7 @@ class StackedPairAgentTest {
         ALONE,
         "cs:StandAlone ro:Secondary/Unknown ds:UpToDate/DUnknown",
         "cs:Connected ro:Secondary/Primary ds:UpToDate/UpToDate",
+        "cs:Connected ro:Secondary/Secondary ds:UpToDate/Diskless",
         "cs:SyncTarget ro:Secondary/Secondary ds:Inconsistent/UpToDate"
       })
   void whatTheThirdMayHaveIsLeftToIt(String state) throws Exception {

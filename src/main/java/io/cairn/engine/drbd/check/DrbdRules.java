@@ -6,6 +6,7 @@ import io.cairn.diagnostic.Finding.Severity;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.command.DrbdConfig;
+import io.cairn.engine.drbd.command.NodeScript;
 import io.cairn.engine.drbd.plan.ReplicaRebuild;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.plan.StackedResourceInsertion;
@@ -104,6 +105,7 @@ public final class DrbdRules {
     disagreement(view).ifPresent(findings::add);
     findings.addAll(foreign(view, context));
     versions(view).ifPresent(findings::add);
+    outdatedScript(view).ifPresent(findings::add);
     StackedResourceRules.growth(view, context).ifPresent(findings::add);
     findings.addAll(new BackingDiskRules(view, context).findings());
     findings.addAll(new StateRules(view, context).findings());
@@ -302,5 +304,29 @@ public final class DrbdRules {
                 .because(
                     "The nodes use the protocol of the older version.",
                     "Upgrade both nodes to the same release."));
+  }
+
+  private static Optional<Finding> outdatedScript(ResourceView view) {
+    String nodes =
+        view.everywhere().stream()
+            .filter(
+                on ->
+                    on.facts()
+                        .node()
+                        .file(DrbdPaths.SCRIPT)
+                        .found()
+                        .filter(NodeScript::trustsDisklessPeer)
+                        .isPresent())
+            .map(on -> on.node().text())
+            .collect(Collectors.joining(", "));
+    return nodes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Finding.warning(Code.DRBD_OUTDATED_SCRIPT)
+                .at(Location.of(view.name()))
+                .saw("an earlier version on " + nodes, "the script of this version of Cairn")
+                .because(
+                    "That script promotes a stale replica if the peer has lost its disk.",
+                    "'cairn apply' updates it while the services keep running."));
   }
 }

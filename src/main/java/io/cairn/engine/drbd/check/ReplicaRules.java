@@ -4,9 +4,13 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
+import io.cairn.engine.drbd.plan.ReplicaRebuild;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.plan.SplitBrain;
+import io.cairn.engine.drbd.state.DrbdPaths;
+import io.cairn.engine.drbd.state.GenerationIds;
 import io.cairn.engine.drbd.state.ProcDrbd;
+import io.cairn.engine.drbd.state.Role;
 import io.cairn.graph.Failover;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.unit.Size;
@@ -19,7 +23,11 @@ public record ReplicaRules(ResourceView view, Context context) {
 
   Stream<Finding> on(ResourceView.OnNode on, ProcDrbd.Minor minor) {
     return Stream.of(
-            lostDisk(on, minor), suspended(on, minor), paused(on, minor), differs(on, minor))
+            lostDisk(on, minor),
+            unproved(on, minor),
+            suspended(on, minor),
+            paused(on, minor),
+            differs(on, minor))
         .flatMap(Optional::stream);
   }
 
@@ -37,8 +45,55 @@ public record ReplicaRules(ResourceView view, Context context) {
                     "DRBD detaches a disk after an I/O error. The node now uses the peer's replica only.",
                     "Look for disk errors. Replace the disk with a blank one, change its path in the file if necessary, and apply."
                         + " If the disk is sound, attach it again:\n  journalctl --dmesg | grep -i error\n  drbdadm attach "
-                        + view.name()))
+                        + view.name()
+                        + demotion(minor)))
         : Optional.empty();
+  }
+
+  /**
+   * A disconnected primary would write to the attached disk without a new data generation
+   * (drbd_nl.c, drbd_adm_attach).
+   */
+  private String demotion(ProcDrbd.Minor minor) {
+    return minor.isPrimary() && !minor.isConnected()
+        ? "\nA primary without its peer must be demoted before that:\n  systemctl stop %s %s"
+            .formatted(DrbdPaths.target(view.name()), DrbdPaths.primaryUnit(view.name()))
+        : "";
+  }
+
+  /** An error, so that no plan promotes this replica, or rebuilds the other one from it. */
+  private Optional<Finding> unproved(ResourceView.OnNode on, ProcDrbd.Minor minor) {
+    if (!minor.isUpToDate()
+        || !minor.disk().peer().isDetached()
+        || minor.isPrimary()
+        || minor.role().peer() == Role.PRIMARY
+        || view.wasLastPrimary(on)
+        || replacesPrimarysDisk(on)
+        || context.mayDestroy(view.declared())) {
+      return Optional.empty();
+    }
+    NodeName peer = view.peerOf(on.node());
+    return Optional.of(
+        Finding.error(Code.DRBD_UNPROVED_REPLICA)
+            .at(place(on))
+            .saw(
+                "connected to " + peer + ", which has no disk",
+                "a comparison with the replica on " + peer)
+            .because(
+                "DRBD calls any replica UpToDate beside a diskless peer. The missing disk may have newer writes.",
+                "Bring that disk back, then on %1$s:\n  drbdadm attach %2$s\nIf it is lost for good, power %1$s off, and discard any such writes:\n  cairn failover %2$s %3$s --accept-data-loss %2$s"
+                    .formatted(peer, view.name(), on.node())));
+  }
+
+  /** A diskless primary has written to this replica, and now has a blank disk. */
+  private boolean replacesPrimarysDisk(ResourceView.OnNode on) {
+    return ReplicaRebuild.of(view).isPresent()
+        && on.known().mark().isEmpty()
+        && on.ids().filter(GenerationIds::tracksChanges).isPresent()
+        && on.minor()
+            .flatMap(ProcDrbd.Minor::outOfSync)
+            .filter(size -> size.bytes() > 0)
+            .isPresent();
   }
 
   public boolean awaitsFencing(ResourceView.OnNode on) {

@@ -92,6 +92,15 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
     return inState("the peer is connected and secondary", "*' ro:'*/Secondary' ds:'*");
   }
 
+  /**
+   * Beside a diskless peer, DRBD calls a stale replica UpToDate too (drbd_state.c, sanitize_state).
+   */
+  public Guard hasPeerWithDisk() {
+    return inState(
+        "the peer has its disk, which may be the newer one",
+        "*'/UpToDate '*|*'/Inconsistent '*|*'/Consistent '*|*'/Outdated '*");
+  }
+
   public Guard isPeerPrimary() {
     return inState("the peer is primary", "*' ro:'*/Primary' ds:'*");
   }

@@ -23,4 +23,11 @@ public final class NodeScript {
                 .text())
         .checkedBy("sh", "-n", ManagedFile.CANDIDATE);
   }
+
+  /**
+   * Whether that installed script is of a version that promotes any replica beside a diskless peer.
+   */
+  public static boolean trustsDisklessPeer(String installed) {
+    return installed.contains("drbdadm primary") && !installed.contains("/Diskless");
+  }
 }

@@ -61,7 +61,7 @@ public final class PrimaryPlacement {
         if (mustWait(on)) {
           steps.add(await(on.node()));
         }
-        steps.add(promoteToo(on.node()));
+        steps.add(promoteToo(on));
       }
     }
     return steps;
@@ -71,10 +71,11 @@ public final class PrimaryPlacement {
    * Many services start on both nodes at once, which may interrupt the link for seconds. So this
    * step waits for the connection, whereas a single promotion is refused without one.
    */
-  private Step promoteToo(NodeName node) {
-    return promotion(view, node, "both nodes are to be primary")
+  private Step promoteToo(ResourceView.OnNode on) {
+    return promotion(view, on.node(), "both nodes are to be primary")
         .runs(view.waits().sync())
         .runs(view.guards().isConnected().test(), view.guards().isUpToDateHere().test())
+        .runs(mayBeStale(on) ? List.of(view.guards().hasPeerWithDisk().test()) : List.of())
         .runs(DrbdCommands.mark(view.name()), DrbdCommands.promote(view.name()))
         .build();
   }
@@ -92,18 +93,30 @@ public final class PrimaryPlacement {
     if (mustWait(target.get())) {
       steps.add(await(node));
     }
-    steps.add(promote(view, node, "no node is primary"));
+    Step.Builder promote = connectedPromotion(view, node, "no node is primary");
+    if (mayBeStale(target.get())) {
+      promote
+          .guard(view.guards().hasPeerWithDisk())
+          .needs(DrbdPlanner.up(view.name(), view.peerOf(node)));
+    }
+    steps.add(promote.build());
     return steps;
   }
 
   /** Whether promotion is safe: the nodes are connected, or will be after the preceding steps. */
   private boolean mayPromote(ResourceView.OnNode target) {
-    boolean connects = target.isConnected() || isBeingBuilt;
+    // each node notices a lost connection at its own time
+    boolean connects =
+        view.seen().stream().allMatch(ResourceView.OnNode::isConnected) || isBeingBuilt;
     boolean hasGoodReplica =
         isBeingBuilt
             || target.isUpToDate()
             || target.minor().filter(ProcDrbd.Minor::isSyncTarget).isPresent();
     return connects && hasGoodReplica;
+  }
+
+  private boolean mayBeStale(ResourceView.OnNode target) {
+    return InitialSync.of(view) instanceof InitialSync.NotNeeded && !view.wasLastPrimary(target);
   }
 
   /** Whether the peer has the only up-to-date replica for now. */
@@ -134,11 +147,14 @@ public final class PrimaryPlacement {
 
   /** Promotes the resource while the peer is connected and secondary. */
   public static Step promote(ResourceView view, NodeName node, String why) {
+    return connectedPromotion(view, node, why).build();
+  }
+
+  private static Step.Builder connectedPromotion(ResourceView view, NodeName node, String why) {
     return promotion(view, node, why)
         .guard(view.guards().isUpToDateHere())
         .guard(view.guards().isPeerSecondary())
-        .runs(DrbdCommands.mark(view.name()), DrbdCommands.promote(view.name()))
-        .build();
+        .runs(DrbdCommands.mark(view.name()), DrbdCommands.promote(view.name()));
   }
 
   private static Step.Builder promotion(ResourceView view, NodeName node, String why) {

@@ -341,6 +341,17 @@ public record ResourceView(
             .orElseGet(this::preferred));
   }
 
+  /**
+   * Whether the node has written without its peer's replica, and the peer has not taken over since.
+   * A new generation alone does not prove that: a secondary also begins one when a diskless primary
+   * refuses it (drbd_state.c, after_state_ch).
+   */
+  public boolean wasLastPrimary(OnNode on) {
+    return on.ids().filter(GenerationIds::tracksChanges).isPresent()
+        && on.known().mark().isPresent()
+        && on(peerOf(on.node())).filter(peer -> peer.known().mark().isEmpty()).isPresent();
+  }
+
   /** The nodes that answered, and are primary. */
   public List<NodeName> primaries() {
     return seen.stream().filter(OnNode::isPrimary).map(OnNode::node).toList();

@@ -51,6 +51,11 @@ public record GenerationIds(
     return flags.startsWith("1:1");
   }
 
+  /** Whether DRBD has begun a generation that the peer's replica lacks. */
+  public boolean tracksChanges() {
+    return !same(bitmap, 0);
+  }
+
   /** Whether both replicas have the same generation. */
   public boolean isSameAs(GenerationIds other) {
     return same(current, other.current);

@@ -8,12 +8,17 @@ import io.cairn.graph.LayerName;
  * (drbd_polymorph_printk.h).
  */
 public final class KernelLog {
+  /** The connection states from Connected upwards (drbd_strings.c). */
+  static final String CONNECTED =
+      "(Connected|Ahead|Behind|WFBitMap[ST]|[A-Za-z]*Sync[A-Za-z]+|Verify[ST])";
+
   /**
    * A lost or closed connection from any connected state, as in {@code conn( VerifyT ->
    * NetworkFailure )} (drbd_state.c, {@code print_state_change}; drbd_strings.c).
    */
   public static final String LOSS =
-      "conn\\( (Connected|Ahead|Behind|WFBitMap[ST]|[A-Za-z]*Sync[A-Za-z]+|Verify[ST])"
+      "conn\\( "
+          + CONNECTED
           + " -> (Timeout|BrokenPipe|NetworkFailure|ProtocolError|TearDown|Disconnecting) \\)";
 
   private KernelLog() {}

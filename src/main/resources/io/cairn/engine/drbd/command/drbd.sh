@@ -125,11 +125,16 @@ has_new_mark() { [ -e "$mark" ] && { [ ! -e "$old_mark" ] || [ "$(cat "$mark")" 
 
 # Not forced: DRBD refuses while the peer is primary, and without up-to-date data. Disconnected, DRBD cannot tell: then promote
 # only if Cairn or Pacemaker has set the marker since the resource came up, not if somebody starts a unit that requires this one.
+# A diskless peer counts as a missing one: DRBD compares no UUIDs with it, and calls any consistent disk UpToDate
+# (drbd_receiver.c, receive_state; drbd_state.c, sanitize_state).
 primary() {
   was=secondary
   case $(state) in
     *' ro:Primary/'*) was=primary ;;
     *' ro:Secondary/Unknown '*) has_new_mark || { say "not promoted: the peer may be primary; see 'cairn failover'"; return 1; } ;;
+    *' ds:Diskless/'* | *' ds:Failed/'*) say 'not promoted: this node has no disk'; return 1 ;;
+    *'/Diskless '* | *'/Failed '*)
+      has_new_mark || { say "not promoted: the peer's missing disk may have newer writes; see 'cairn status'"; return 1; } ;;
   esac
   masked drbdadm primary "$resource"
   [ "$was" = primary ] || record primary
@@ -160,25 +165,32 @@ boot() {
     case $seen in
       *' ro:Primary/'*) ready=yes ;;
       *' ro:Secondary/Primary '*) give_up 'the other node is primary' ;;
+      *' ro:Secondary/Unknown ds:UpToDate/'* | *' ds:UpToDate/Diskless '* | *' ds:UpToDate/Failed '*)
+        if [ "$now" -ge 30 ] && may_start_alone; then ready=yes; fi ;;
       *' ro:Secondary/Secondary ds:UpToDate/'*) ready=yes ;;
       # After both lost power, either replica may count as newer. The peer has priority if it also
       # claims the resource; otherwise this node is promoted, and reads from the peer where necessary.
       'cs:SyncTarget ro:Secondary/Secondary ds:'*'/UpToDate '*)
         behind=$((behind + 1))
         [ "$behind" -lt 20 ] || ready=yes ;;
-      *' ro:Secondary/Unknown ds:UpToDate/'*)
-        if [ "$now" -ge 30 ] && may_start_alone; then ready=yes; fi ;;
     esac
-    if [ "$ready" = yes ] && rm -f "$old_mark" && systemctl start "cairn-primary-$resource.service"; then
+    if [ "$ready" = yes ] && rm -f "$old_mark" && systemctl start "cairn-primary-$resource.service" && kept_peer; then
       say 'starting the layers over the resource'
       exec systemctl start --no-block "cairn-$resource.target"
     fi
     if [ "$now" -ge "$told" ]; then
-      say "not started yet: ${seen:-not configured}. Waiting for the other node."
+      say "not started yet: ${seen:-not configured}. Waiting for the other node and its disk; see 'cairn status'."
       told=$((now + 600))
     fi
     if [ "$now" -lt 600 ]; then sleep 3; else sleep 15; fi
   done
+}
+
+# A connection that was dead already ends during the promotion, and the peer may be promoting itself too.
+kept_peer() {
+  case $seen:$(state) in
+    *' ro:Secondary/Secondary '*' ro:Primary/Unknown '*) systemctl stop "cairn-primary-$resource.service"; return 1 ;;
+  esac
 }
 
 # Only while the peer still lacks the writes made here since an operator declared it dead: after a resync
