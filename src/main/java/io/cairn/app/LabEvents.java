@@ -2,10 +2,14 @@ package io.cairn.app;
 
 import io.cairn.app.port.UserException;
 import io.cairn.drill.SequenceEvent;
+import io.cairn.engine.drbd.state.DrbdPaths;
+import io.cairn.engine.pacemaker.PacemakerOperations;
+import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.operate.ClusterConnection;
 import io.cairn.provider.lab.BmcFault;
+import io.cairn.provider.lab.DiskHealth;
 import io.cairn.provider.lab.Lab;
 import io.cairn.provider.lab.Power;
 import io.cairn.provider.lab.ethernet.LinkState;
@@ -19,9 +23,32 @@ import java.util.function.Consumer;
 /** The events of a random drill, as actions in the lab. */
 record LabEvents(
     Lab lab, ClusterConnection site, Layer.Drbd resource, Path file, Consumer<String> progress) {
+  private static final String CLUSTER_UNITS = "pacemaker.service corosync.service";
+
+  /** A repaired disk may take some seconds to appear. A resource that is down stays down. */
+  private static final String ATTACH =
+      """
+  for _ in $(seq 30); do
+    case $(drbdadm dstate "$resource") in Diskless/* | Failed/*) drbdadm adjust "$resource" || sleep 2 ;; *) break ;; esac
+  done""";
+
+  /**
+   * A boot removes the file too (tmpfiles.d(5)), since the node may be off when the repair is due.
+   */
+  private static final String FILL =
+      """
+  echo 'r! /cairn-drill-fill' > /etc/tmpfiles.d/cairn-drill.conf
+  fallocate --length "$(df --output=avail --block-size=1 / | tail -n 1)" /cairn-drill-fill
+  cat /dev/zero >> /cairn-drill-fill
+  sync --file-system /""";
+
+  private static final String FREE =
+      "rm -f /cairn-drill-fill /etc/tmpfiles.d/cairn-drill.conf; " + PacemakerOperations.SAVE_CIB;
+
   void cause(SequenceEvent event) {
     NodeName node = event.node();
     String name = resource.name().text();
+    String unit = DrbdPaths.upUnit(resource.name());
     switch (event.kind()) {
       case POWER_OFF -> {
         lab.breakBmc(node, Set.of(BmcFault.BROKEN));
@@ -41,10 +68,40 @@ record LabEvents(
       case RECONNECT -> lab.link(node, event.other(), new LinkState.Up());
       case CUT_REPLICATION -> blackhole("add", event);
       case RECONNECT_REPLICATION -> blackhole("delete", event);
+      case FAIL_DISK -> {
+        disk(node, DiskHealth.FAILING);
+        site.tell(node, "drbdadm detach --force " + name, "");
+      }
+      case REPAIR_DISK -> {
+        disk(node, DiskHealth.WORKING);
+        site.tell(node, "resource=" + name + "\n" + ATTACH, "");
+      }
+      case STOP_DRBD ->
+          site.tell(
+              node,
+              "case $(drbdadm role %s) in Secondary/*) systemctl stop %s ;; esac"
+                  .formatted(name, unit),
+              "");
+      case START_DRBD -> site.tell(node, "systemctl start --no-block " + unit, "");
+      case STOP_PACEMAKER -> site.tell(node, "timeout 120 systemctl stop " + CLUSTER_UNITS, "");
+      case START_PACEMAKER -> site.tell(node, "systemctl start --no-block " + CLUSTER_UNITS, "");
+      case FILL_ROOT -> site.tell(node, FILL, "");
+      case FREE_ROOT -> site.tell(node, FREE, "");
+      case APPLY -> cairn(event, "apply");
+      case REJOIN -> cairn(event, "rejoin", node.text());
       case MOVE -> cairn(event, "move", name, node.text());
       case MAINTAIN -> cairn(event, "maintain", node.text());
       case MAINTAIN_DONE -> cairn(event, "maintain", node.text(), "--done");
       case FAILOVER -> cairn(event, "failover", name, node.text());
+    }
+  }
+
+  /** Any other backing device is only detached, and so returns with the next boot. */
+  private void disk(NodeName node, DiskHealth health) {
+    if (site.cluster().below(resource, node) instanceof Below.OnDisk(var path)) {
+      // the node may have been fenced
+      lab.switchOn(node);
+      lab.disk(node, path.text(), health);
     }
   }
 

@@ -4,6 +4,7 @@ import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
+import io.cairn.drill.EventList;
 import io.cairn.drill.Sequence;
 import io.cairn.drill.SequenceResult;
 import io.cairn.engine.Context;
@@ -23,17 +24,40 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 
 /**
- * {@code cairn drill --random}. It takes no lock on the nodes, because the commands that it runs
- * do.
+ * {@code cairn drill --random} and {@code --replay}. It takes no lock on the nodes, because the
+ * commands that it runs do.
  */
 public record RandomDrill(Session session, Layer.Drbd resource, Layer.FileSystem data, Path file) {
   /** Runs the sequences; {@code exit} ends the program after an interruption. */
   public static Result run(Invocation invocation, int count, long seed, Runnable exit) {
+    return inLab(invocation, exit, drill -> drill.run(count, seed));
+  }
+
+  /** Runs one sequence of these events; see {@link EventList}. */
+  public static Result replay(Invocation invocation, String events, Runnable exit) {
+    return inLab(
+        invocation,
+        exit,
+        drill -> {
+          Sequence.Machines machines = drill.machines();
+          return switch (EventList.parse(events, machines)) {
+            case EventList.Result.Invalid(var why) -> throw new UserException("--replay: " + why);
+            case EventList.Result.Events(var all) ->
+                drill.passes(Sequence.repaired(all), machines.active())
+                    ? Result.DONE
+                    : Result.ATTENTION;
+          };
+        });
+  }
+
+  private static Result inLab(
+      Invocation invocation, Runnable exit, Function<RandomDrill, Result> run) {
     if (!invocation.isLab()) {
       throw new UserException(
-          "--random cuts power and links, which works only in the lab: add --lab.");
+          "a sequence cuts power and links, which works only in the lab: add --lab.");
     }
     try (Session session = invocation.watching(invocation.parse())) {
       session.onInterruption(
@@ -43,7 +67,7 @@ public record RandomDrill(Session session, Layer.Drbd resource, Layer.FileSystem
                 .warn("interrupted; 'cairn lab status' shows the nodes and links that are off.");
             exit.run();
           });
-      return of(session, invocation.source().path()).run(count, seed);
+      return run.apply(of(session, invocation.source().path()));
     }
   }
 
@@ -60,17 +84,16 @@ public record RandomDrill(Session session, Layer.Drbd resource, Layer.FileSystem
       }
     }
     throw new UserException(
-        "--random needs 'failover: automatic', and a file system on a DRBD resource with one primary.");
+        "a sequence needs 'failover: automatic', and a file system on a DRBD resource with one primary.");
   }
 
   private Result run(int count, long first) {
     for (long seed = first; seed < first + count; seed++) {
-      SequenceResult result = follow(seed);
-      session.say(DrillText.of(result));
-      if (!result.wrong().isEmpty()) {
-        session.say(
-            "The lab is left as it is. The same events again: cairn drill --random 1 --seed %d --lab"
-                .formatted(seed));
+      Sequence.Machines machines = machines();
+      session.say(
+          "Seed %d, with %s active on %s:".formatted(seed, resource.name(), machines.active()));
+      if (!passes(
+          Sequence.draw(seed, new SplittableRandom(seed)::nextInt, machines), machines.active())) {
         return Result.ATTENTION;
       }
     }
@@ -78,19 +101,28 @@ public record RandomDrill(Session session, Layer.Drbd resource, Layer.FileSystem
     return Result.DONE;
   }
 
-  private SequenceResult follow(long seed) {
+  private Sequence.Machines machines() {
     Context context = RunDrills.healthy(session.connection().glance());
     Cluster cluster = session.cluster();
     NodeName active = context.activeOn(data).stream().findFirst().orElseThrow();
     List<NodeName> standby =
         cluster.nodesOf(resource).stream().filter(node -> !node.equals(active)).toList();
-    Sequence sequence =
-        Sequence.draw(
-            seed,
-            new SplittableRandom(seed)::nextInt,
-            new Sequence.Machines(active, standby.getFirst(), cluster.policy().witness()));
-    session.say("Seed %d, with %s active on %s:".formatted(seed, resource.name(), active));
-    Lab lab = Lab.ofUser(cluster.name(), _ -> {});
+    return new Sequence.Machines(active, standby.getFirst(), cluster.policy().witness());
+  }
+
+  private boolean passes(Sequence sequence, NodeName active) {
+    SequenceResult result = follow(sequence, active);
+    session.say(DrillText.of(result));
+    if (!result.wrong().isEmpty()) {
+      session.say(
+          "The lab is left as it is. The same events again, with %s active on %s:\n  cairn drill --replay '%s' --lab"
+              .formatted(resource.name(), active, EventList.text(sequence.events())));
+    }
+    return result.wrong().isEmpty();
+  }
+
+  private SequenceResult follow(Sequence sequence, NodeName active) {
+    Lab lab = Lab.ofUser(session.cluster().name(), _ -> {});
     SequenceRun.Setting setting =
         new SequenceRun.Setting(
             session.connection(),

@@ -28,7 +28,7 @@ public record Sample(NodeName node, long at, String boot, String flags, String s
           [ $((n %% 5)) != 1 ] || quorum=$(corosync-quorumtool -s 2> /dev/null)
           case $quorum in *'Quorate:          Yes'*) flags=quorate ;; *) flags=alone ;; esac
           [ ! -e /run/cairn/pacemaker/member ] || flags=$flags,member
-          [ ! -s /var/lib/cairn/pacemaker/behind/%1$s ] || flags=$flags,bans
+          [ ! -e /var/lib/cairn/pacemaker/behind/%1$s ] || flags=$flags,bans
           [ ! -e /proc/drbd ] || while read -r key state; do
             [ "$key" != "$minor:" ] || progress "$boot $flags $state"
           done < /proc/drbd
@@ -63,6 +63,18 @@ public record Sample(NodeName node, long at, String boot, String flags, String s
 
   boolean isUpToDate() {
     return state.contains(" ds:UpToDate/");
+  }
+
+  /** Beside a diskless peer, DRBD calls a stale replica UpToDate too. */
+  boolean isInSync() {
+    return isConnected()
+        && isUpToDate()
+        && (!state.contains("/Diskless ") || state.contains("Primary"));
+  }
+
+  /** Whether the replica was outdated or being resynced, or had no disk. */
+  boolean lacksData() {
+    return state.matches(".* ds:(Inconsistent|Outdated|Diskless)/.*");
   }
 
   /** Whether DRBD's metadata marks the peer's replica as the older one. */

@@ -43,17 +43,14 @@ public record Samples(List<Sample> all) {
   }
 
   /**
-   * Whether the peer has continued alone, or a resync has begun, since the replicas were in sync.
+   * Whether the peer has continued alone, a resync has begun, or the disk was lost or outdated,
+   * since the replicas were in sync.
    */
   public boolean isStale(NodeName node) {
     long since = settledInSync(of(node)).map(Sample::at).orElse(Long.MIN_VALUE);
     return all.stream()
         .filter(sample -> sample.at() > since)
-        .anyMatch(
-            sample ->
-                sample.node().equals(node)
-                    ? sample.state().contains(" ds:Inconsistent/")
-                    : sample.goesOnAlone());
+        .anyMatch(sample -> sample.node().equals(node) ? sample.lacksData() : sample.goesOnAlone());
   }
 
   /**
@@ -72,7 +69,7 @@ public record Samples(List<Sample> all) {
     Optional<Sample> last = Optional.empty();
     int run = 0;
     for (Sample sample : samples) {
-      run = sample.isConnected() && sample.isUpToDate() ? run + 1 : 0;
+      run = sample.isInSync() ? run + 1 : 0;
       last = run >= SETTLED ? Optional.of(sample) : last;
     }
     return last;

@@ -3,6 +3,8 @@ package io.cairn.drill;
 import static io.cairn.drill.SequenceEvent.Kind.CUT;
 import static io.cairn.drill.SequenceEvent.Kind.CUT_REPLICATION;
 import static io.cairn.drill.SequenceEvent.Kind.FAILOVER;
+import static io.cairn.drill.SequenceEvent.Kind.FAIL_DISK;
+import static io.cairn.drill.SequenceEvent.Kind.FREE_ROOT;
 import static io.cairn.drill.SequenceEvent.Kind.KILL_COROSYNC;
 import static io.cairn.drill.SequenceEvent.Kind.MAINTAIN;
 import static io.cairn.drill.SequenceEvent.Kind.MAINTAIN_DONE;
@@ -12,7 +14,12 @@ import static io.cairn.drill.SequenceEvent.Kind.POWER_ON;
 import static io.cairn.drill.SequenceEvent.Kind.REBOOT;
 import static io.cairn.drill.SequenceEvent.Kind.RECONNECT;
 import static io.cairn.drill.SequenceEvent.Kind.RECONNECT_REPLICATION;
+import static io.cairn.drill.SequenceEvent.Kind.REPAIR_DISK;
 import static io.cairn.drill.SequenceEvent.Kind.RESET;
+import static io.cairn.drill.SequenceEvent.Kind.START_DRBD;
+import static io.cairn.drill.SequenceEvent.Kind.START_PACEMAKER;
+import static io.cairn.drill.SequenceEvent.Kind.STOP_DRBD;
+import static io.cairn.drill.SequenceEvent.Kind.STOP_PACEMAKER;
 
 import io.cairn.graph.NodeName;
 import java.util.ArrayList;
@@ -22,8 +29,8 @@ import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
-/** Outages, repairs and commands that are drawn from a seed, and leave everything repaired. */
-public record Sequence(long seed, List<SequenceEvent> events) {
+/** Outages, repairs and commands that leave everything repaired. */
+public record Sequence(List<SequenceEvent> events) {
   public Sequence {
     events = List.copyOf(events);
   }
@@ -42,15 +49,23 @@ public record Sequence(long seed, List<SequenceEvent> events) {
     while (events.size() < length) {
       List<SequenceEvent> possible = possible(repairs(events), machines);
       SequenceEvent next = possible.get(random.applyAsInt(possible.size()));
-      events.add(random.applyAsInt(3) == 0 ? next.followedAfter(random.applyAsInt(40)) : next);
+      // a peer that meets a primary without any data causes a split brain, which needs a person
+      boolean overlaps = random.applyAsInt(3) == 0 && next.kind() != FAIL_DISK;
+      events.add(overlaps ? next.followedAfter(random.applyAsInt(40)) : next);
     }
+    return repaired(events);
+  }
+
+  /** These events, followed by the repairs of the outages that they leave. */
+  public static Sequence repaired(List<SequenceEvent> outages) {
+    List<SequenceEvent> events = new ArrayList<>(outages);
     List<SequenceEvent> repairs = repairs(events);
     // all at once, except that a command needs its nodes
     for (int i = 0; i < repairs.size(); i++) {
       boolean waits = i + 1 == repairs.size() || repairs.get(i + 1).kind() == MAINTAIN_DONE;
       events.add(waits ? repairs.get(i) : repairs.get(i).followedAfter(0));
     }
-    return new Sequence(seed, events);
+    return new Sequence(events);
   }
 
   /** The fixed opening events for two of every 15 seeds: scenarios that must always be covered. */
@@ -92,9 +107,14 @@ public record Sequence(long seed, List<SequenceEvent> events) {
       case POWER_OFF -> Optional.of(POWER_ON);
       case CUT -> Optional.of(RECONNECT);
       case CUT_REPLICATION -> Optional.of(RECONNECT_REPLICATION);
+      case FAIL_DISK -> Optional.of(REPAIR_DISK);
+      case STOP_DRBD -> Optional.of(START_DRBD);
+      case STOP_PACEMAKER -> Optional.of(START_PACEMAKER);
+      case FILL_ROOT -> Optional.of(FREE_ROOT);
       case MAINTAIN -> Optional.of(MAINTAIN_DONE);
       case POWER_ON, RECONNECT, RECONNECT_REPLICATION, MAINTAIN_DONE -> Optional.empty();
-      case RESET, REBOOT, KILL_COROSYNC, MOVE, FAILOVER -> Optional.empty();
+      case REPAIR_DISK, START_DRBD, START_PACEMAKER, FREE_ROOT -> Optional.empty();
+      case RESET, REBOOT, KILL_COROSYNC, APPLY, REJOIN, MOVE, FAILOVER -> Optional.empty();
     };
   }
 
@@ -105,9 +125,12 @@ public record Sequence(long seed, List<SequenceEvent> events) {
             .toList();
     List<SequenceEvent> all = new ArrayList<>();
     // 'maintain --done' is refused while a node is away: it comes last
-    repairs.stream().filter(each -> each.kind() != MAINTAIN_DONE).forEach(all::add);
+    repairs.stream()
+        .filter(each -> each.kind() != MAINTAIN_DONE)
+        .filter(each -> each.kind() != REPAIR_DISK || running.contains(each.node()))
+        .forEach(all::add);
     for (NodeName node : running) {
-      Stream.of(POWER_OFF, RESET, REBOOT, KILL_COROSYNC)
+      Stream.of(POWER_OFF, RESET, REBOOT, KILL_COROSYNC, FAIL_DISK, STOP_DRBD, STOP_PACEMAKER)
           .forEach(k -> all.add(SequenceEvent.of(k, node)));
       machines.witness().ifPresent(witness -> all.add(SequenceEvent.between(CUT, node, witness)));
       if (running.size() == 1) {

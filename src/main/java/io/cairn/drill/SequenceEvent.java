@@ -2,7 +2,9 @@ package io.cairn.drill;
 
 import io.cairn.graph.NodeName;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * One outage, repair or command of a {@link Sequence}.
@@ -23,6 +25,16 @@ public record SequenceEvent(Kind kind, NodeName node, NodeName other, Optional<D
     RECONNECT("the links between %s and %s are repaired"),
     CUT_REPLICATION("the replication link is cut"),
     RECONNECT_REPLICATION("the replication link is repaired"),
+    FAIL_DISK("the disk of %s fails"),
+    REPAIR_DISK("the disk of %s is attached again"),
+    STOP_DRBD("DRBD is stopped on %s, if it is secondary"),
+    START_DRBD("DRBD is started on %s"),
+    STOP_PACEMAKER("Pacemaker and Corosync are stopped on %s"),
+    START_PACEMAKER("Pacemaker and Corosync are started on %s"),
+    FILL_ROOT("the root file system of %s fills up"),
+    FREE_ROOT("the root file system of %s is cleaned up"),
+    APPLY("cairn apply"),
+    REJOIN("cairn rejoin %s"),
     MOVE("cairn move to %s"),
     MAINTAIN("cairn maintain %s"),
     MAINTAIN_DONE("cairn maintain %s --done"),
@@ -33,6 +45,15 @@ public record SequenceEvent(Kind kind, NodeName node, NodeName other, Optional<D
     Kind(String text) {
       this.text = text;
     }
+
+    /** The name in a list of events, as in {@code power-off}. */
+    String word() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    boolean isOfLink() {
+      return Set.of(CUT, RECONNECT, CUT_REPLICATION, RECONNECT_REPLICATION).contains(this);
+    }
   }
 
   /** An event after which the cluster is given time to recover. */
@@ -40,11 +61,13 @@ public record SequenceEvent(Kind kind, NodeName node, NodeName other, Optional<D
     return between(kind, node, node);
   }
 
-  static SequenceEvent between(Kind kind, NodeName node, NodeName other) {
+  /** An event of the links between two nodes. */
+  public static SequenceEvent between(Kind kind, NodeName node, NodeName other) {
     return new SequenceEvent(kind, node, other, Optional.empty());
   }
 
-  SequenceEvent followedAfter(int seconds) {
+  /** This event, after which the next one does not wait for the cluster to recover. */
+  public SequenceEvent followedAfter(int seconds) {
     return new SequenceEvent(kind, node, other, Optional.of(Duration.ofSeconds(seconds)));
   }
 

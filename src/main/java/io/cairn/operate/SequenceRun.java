@@ -183,11 +183,16 @@ public final class SequenceRun implements AutoCloseable {
     boolean isDue =
         powered.stream()
             .filter(node -> !sequence.awaits(done, SequenceEvent.Kind.MAINTAIN_DONE, node))
+            .filter(node -> !sequence.awaits(done, SequenceEvent.Kind.START_PACEMAKER, node))
             .anyMatch(node -> samples().mustServe(node, System.nanoTime()));
     if (canFence && isDue) {
       return Outage.UNEXCUSED;
     }
-    return powered.stream().allMatch(this::isPresent) ? Outage.EXCUSED : Outage.BOOT;
+    return powered.stream()
+            .filter(node -> !sequence.awaits(done, SequenceEvent.Kind.START_DRBD, node))
+            .allMatch(this::isPresent)
+        ? Outage.EXCUSED
+        : Outage.BOOT;
   }
 
   /**

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,7 +65,7 @@ class HelpTest {
   @ParameterizedTest
   @MethodSource("examples")
   void exampleCanBeTypedLikeThat(String example) {
-    String[] words = example.split(" ");
+    String[] words = words(example);
     assertThat(words[0]).isEqualTo("cairn");
     CommandLine.ParseResult parsed =
         program().parseArgs(Arrays.copyOfRange(words, 1, words.length));
@@ -111,5 +112,14 @@ class HelpTest {
         .isEqualTo(desk.run("lab", "up", "--help").out())
         .startsWith("Usage: cairn lab up");
     assertThat(desk.run("help", "lab", "upp").err()).contains("Unknown command 'upp'");
+  }
+
+  /** The words of a command, as a shell splits it at blanks outside single quotes. */
+  static String[] words(String command) {
+    return Pattern.compile("'[^']*'|\\S+")
+        .matcher(command)
+        .results()
+        .map(word -> word.group().replace("'", ""))
+        .toArray(String[]::new);
   }
 }

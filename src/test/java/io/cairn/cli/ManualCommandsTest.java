@@ -45,7 +45,7 @@ class ManualCommandsTest {
   @ParameterizedTest
   @MethodSource("commands")
   void commandCanBeTypedLikeThat(String command) {
-    String[] words = command.split("\\s+");
+    String[] words = HelpTest.words(command);
     CommandLine program = HelpTest.program();
     String[] arranged = ArgumentOrder.arranged(program, Arrays.copyOfRange(words, 1, words.length));
     assertThatCode(() -> program.parseArgs(arranged)).doesNotThrowAnyException();

@@ -3,6 +3,7 @@ package io.cairn.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.graph.NodeName;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SequenceTest {
   private static final Sequence.Machines MACHINES =
@@ -35,9 +38,15 @@ class SequenceTest {
   }
 
   @Test
-  void thirtySequencesHaveEveryKindOfEvent() {
+  void thirtySequencesHaveEveryKindOfEventThatIsNotOnlyForReplays() {
     assertThat(seeds(30).stream().flatMap(each -> each.events().stream()).map(SequenceEvent::kind))
-        .contains(SequenceEvent.Kind.values());
+        .containsAll(
+            EnumSet.complementOf(
+                EnumSet.of(
+                    SequenceEvent.Kind.FILL_ROOT,
+                    SequenceEvent.Kind.FREE_ROOT,
+                    SequenceEvent.Kind.APPLY,
+                    SequenceEvent.Kind.REJOIN)));
   }
 
   @Test
@@ -60,5 +69,37 @@ class SequenceTest {
         assertThat(isPossible).as("%s in %s", event, sequence).isTrue();
       }
     }
+  }
+
+  @Test
+  void everySequenceIsReadBackFromItsText() {
+    for (Sequence sequence : seeds(2000)) {
+      String text = EventList.text(sequence.events());
+      String typed = "\uFEFF" + text.replace(", ", " ,\r\n").replace(" ", "\u00A0\t") + ",\n";
+      assertThat(List.of(EventList.parse(text, MACHINES), EventList.parse(typed, MACHINES)))
+          .containsOnly(new EventList.Result.Events(sequence.events()));
+    }
+  }
+
+  @Test
+  void aLinkIsTheSameFromBothEnds() {
+    assertThat(EventList.parse("Cut arbiter db2", MACHINES))
+        .isEqualTo(EventList.parse("cut db2 arbiter", MACHINES));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "' , ', no event",
+    "crash db1, no event 'crash'",
+    "reset, needs one of",
+    "reset db3, needs one of",
+    "cut db1 db1, needs two of",
+    "fail-disk arbiter, needs one of",
+    "reset db1 +1000, up to +999"
+  })
+  void aMistakeInAListIsNamed(String text, String why) {
+    assertThat(EventList.parse(text, MACHINES))
+        .isInstanceOfSatisfying(
+            EventList.Result.Invalid.class, invalid -> assertThat(invalid.why()).contains(why));
   }
 }

@@ -40,7 +40,8 @@ import picocli.CommandLine.Parameters;
       "  cairn drill power --lab            the active node loses power",
       "  cairn drill power --times 10 --lab   ten times, each on the node that is active then",
       "  cairn drill --all --report 2026-Q1 --lab",
-      "  cairn drill --random 30 --seed 1 --lab"
+      "  cairn drill --random 30 --seed 1 --lab",
+      "  cairn drill --replay 'stop-drbd db2, fail-disk db1, start-drbd db2' --lab"
     },
     exitCodeList = {
       "0:every drill passed",
@@ -94,10 +95,24 @@ public final class DrillCommand implements Callable<Integer> {
       description = "the seed of the first random sequence; the next one has S+1 (default: 1)")
   private @Nullable Integer seed;
 
+  @Option(
+      names = "--replay",
+      paramLabel = "EVENTS",
+      description = "in the lab: run this sequence of events, then repair the cluster")
+  private @Nullable String replay;
+
   @Override
   public Integer call() {
+    boolean isSingleOutage = all || failure != null || times != 1 || report != null;
+    if (replay != null) {
+      if (isSingleOutage || random != null || seed != null) {
+        throw new UserException(
+            "--replay takes no failure, --all, --times, --report, --random or --seed.");
+      }
+      return ExitCode.of(RandomDrill.replay(cluster.invocation(), replay, Interruption::exit));
+    }
     if (random != null) {
-      if (random < 1 || all || failure != null || times != 1 || report != null) {
+      if (random < 1 || isSingleOutage) {
         throw new UserException(
             "--random takes a number from 1, and no failure, --all, --times or --report.");
       }
