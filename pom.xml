@@ -24,7 +24,7 @@
     <errorprone.version>2.45.0</errorprone.version>
     <nullaway.version>0.12.15</nullaway.version>
     <!-- what ./test narrows: which JUnit tags run -->
-    <test.excludedTags>lab,sweep,bench</test.excludedTags>
+    <test.excludedTags>lab,sweep,search,bench</test.excludedTags>
     <test.groups/>
   </properties>
 

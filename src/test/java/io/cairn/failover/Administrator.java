@@ -1,0 +1,93 @@
+package io.cairn.failover;
+
+import io.cairn.failover.CommandPlans.PlannedStep;
+import io.cairn.failover.CommandPlans.Request;
+import java.util.List;
+
+/** The commands that name one node. Each runs as a whole, between two other events. */
+record Administrator(ModelWorld world, ModelNode node) {
+  private List<PlannedStep> plan(Request request) {
+    return world.model.commands.of(request, world, node);
+  }
+
+  /** Adds --accept-data-loss only if the command is refused without it. */
+  void failover() {
+    world.drbd(node).noticeLoss();
+    world.stack(node).noticeLoss();
+    ModelReplica own = node.replica;
+    boolean isKnownStale = !own.hasAllWrites && (own.sawItselfStale || node.cib.bans(node));
+    List<PlannedStep> steps = plan(Request.FAILOVER);
+    if (promotes(steps)) {
+      if (isKnownStale) {
+        world.violate("failover accepts a replica that is known to be stale");
+      }
+    } else {
+      steps = plan(Request.FAILOVER_WITH_LOSS);
+      promotes(steps);
+    }
+    if (!steps.isEmpty()) {
+      // the person has agreed to go on from this replica
+      own.hasAllWrites = true;
+      own.sawItselfStale = false;
+      world.isOverruled = world.violation.isEmpty() && mayStartAlone(world.peer(node));
+    }
+  }
+
+  private boolean mayStartAlone(ModelNode dead) {
+    return world.model.design.isAutomatic()
+        ? dead.replica.savedPeerOutdated
+        : dead.files.markedUuid != 0 && dead.files.markedUuid == dead.replica.bitmapUuid;
+  }
+
+  void move() {
+    List<PlannedStep> steps = plan(Request.MOVE);
+    if (steps.isEmpty()) {
+      return;
+    }
+    // as pacemaker.sh does at the start and the end of maintenance mode
+    onMembers(NodeTools.Script.LIFT_BANS);
+    promotes(steps);
+    onMembers(NodeTools.Script.AGENT_MONITOR);
+  }
+
+  /** Goes on even where Cairn would refuse for the sake of quorum. */
+  void maintain() {
+    if (node.runsStack) {
+      new Administrator(world, world.peer(node)).move();
+    }
+    if (!node.runsStack) {
+      world.stack(node).update(node.cib.withStandby(node, true));
+    }
+  }
+
+  void apply() {
+    promotes(plan(Request.APPLY));
+  }
+
+  void rejoin() {
+    run(plan(Request.REJOIN));
+  }
+
+  private void onMembers(NodeTools.Script script) {
+    world.nodes.stream()
+        .filter(ModelNode::runsPacemaker)
+        .forEach(each -> world.tools(each).run(script));
+  }
+
+  /** Runs steps that end in a promotion, and starts the layers above. */
+  private boolean promotes(List<PlannedStep> steps) {
+    if (steps.isEmpty() || !run(steps)) {
+      return false;
+    }
+    on(steps.getLast()).runsStack = true;
+    return true;
+  }
+
+  private boolean run(List<PlannedStep> steps) {
+    return steps.stream().allMatch(step -> world.tools(on(step)).run(step.script()) == 0);
+  }
+
+  private ModelNode on(PlannedStep step) {
+    return step.isOnTarget() ? node : world.peer(node);
+  }
+}

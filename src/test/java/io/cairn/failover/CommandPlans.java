@@ -1,0 +1,186 @@
+package io.cairn.failover;
+
+import io.cairn.cli.PlanCasesTest;
+import io.cairn.engine.Context;
+import io.cairn.engine.drbd.DrbdEngine;
+import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.fact.Observed;
+import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.Step;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.Layer;
+import io.cairn.graph.LayerName;
+import io.cairn.graph.NodeName;
+import io.cairn.host.Host;
+import io.cairn.host.ScriptOutcome;
+import io.cairn.operate.ClusterConnection;
+import io.cairn.operate.ManualFailover;
+import io.cairn.operate.Move;
+import io.cairn.plan.Plan;
+import io.cairn.run.Journal;
+import io.cairn.run.RunEvent;
+import io.cairn.shell.Reply;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * The plans of Cairn's real commands, from a recorded survey into which the model's state is
+ * written.
+ */
+final class CommandPlans {
+  private static final NodeName TARGET = Design.NODES.getFirst();
+
+  enum Request {
+    FAILOVER,
+    FAILOVER_WITH_LOSS,
+    MOVE,
+    APPLY,
+    REJOIN
+  }
+
+  /** A step of DRBD or Pacemaker, with its guards and checks. */
+  record PlannedStep(boolean isOnTarget, String script) {}
+
+  private record Question(Request request, List<Map<String, String>> replies, String log) {}
+
+  private final Cluster cluster;
+  private final Layer.Drbd resource;
+  private final Context recorded;
+  private final UnaryOperator<String> filter;
+  private final Map<Question, List<PlannedStep>> plans = new HashMap<>();
+
+  CommandPlans(Cluster cluster, UnaryOperator<String> filter) throws IOException {
+    this.cluster = cluster;
+    this.resource = (Layer.Drbd) cluster.layer(new LayerName("r0"));
+    this.recorded = PlanCasesTest.context(Design.CASE);
+    this.filter = filter;
+  }
+
+  /** The steps of a command that names that node; none if it is refused, or has nothing to do. */
+  List<PlannedStep> of(Request request, ModelWorld world, ModelNode target) {
+    boolean readsLog = request == Request.FAILOVER || request == Request.FAILOVER_WITH_LOSS;
+    Question question =
+        new Question(
+            request,
+            List.of(
+                SurveyReplies.of(world, target, target),
+                SurveyReplies.of(world, world.peer(target), target)),
+            readsLog ? target.replica.log.text : "");
+    return plans.computeIfAbsent(
+        question,
+        _ ->
+            plan(question).stream()
+                .filter(step -> Set.of("r0", "pacemaker").contains(step.subject().word()))
+                .map(CommandPlans::planned)
+                .toList());
+  }
+
+  private List<Step> plan(Question question) {
+    Context context = context(question.replies);
+    return switch (question.request) {
+      case FAILOVER -> failover(context, question.log, Set.of());
+      case FAILOVER_WITH_LOSS -> failover(context, question.log, Set.of(resource));
+      case MOVE ->
+          Move.plan(context, resource, TARGET, Move.Mode.OFFLINE)
+                  instanceof Move.Prospect.Possible move
+              ? move.plan().steps()
+              : List.of();
+      case APPLY -> only("promote", new DrbdEngine().plan(context));
+      case REJOIN -> only("connect", new DrbdEngine().rejoin(resource, TARGET, context));
+    };
+  }
+
+  private static List<Step> only(String verb, List<Step> steps) {
+    return steps.stream().filter(step -> step.id().contains("/" + verb + "@")).toList();
+  }
+
+  private List<Step> failover(Context context, String log, Set<Layer.Drbd> loss) {
+    ClusterConnection site =
+        new ClusterConnection(
+            cluster, context.engines(), List.of(new Survivor(filter.apply(log))), new Unwatched());
+    return ManualFailover.plan(
+                site, context, resource, TARGET, new ManualFailover.Word(Set.of(), loss))
+            instanceof ManualFailover.Prospect.Possible takeover
+        ? takeover.plan().steps()
+        : List.of();
+  }
+
+  private Context context(List<Map<String, String>> replies) {
+    SequencedMap<NodeName, Observed.NodeSurvey> nodes =
+        new LinkedHashMap<>(recorded.observed().nodes());
+    for (int i = 0; i < replies.size(); i++) {
+      NodeFacts facts = recorded.facts(Design.NODES.get(i)).orElseThrow();
+      Map<String, Reply> all = new HashMap<>(facts.replies());
+      replies.get(i).forEach((probe, text) -> all.put(probe, new Reply(0, filter.apply(text), "")));
+      nodes.put(
+          Design.NODES.get(i),
+          replies.get(i).isEmpty()
+              ? new Observed.NodeSurvey.Unreachable("No route to host")
+              : new Observed.NodeSurvey.Answered(
+                  new NodeFacts(facts.system(), facts.blocks(), facts.mounts(), all)));
+    }
+    return Context.of(cluster, new Observed(nodes), recorded.engines());
+  }
+
+  private static PlannedStep planned(Step step) {
+    String commands =
+        step.commands().stream()
+            .map(command -> command.toShell() + "\n")
+            .collect(Collectors.joining());
+    return new PlannedStep(
+        step.node().equals(TARGET),
+        ("set -eu\n" + tests(step.guards()) + commands + tests(step.checks())).intern());
+  }
+
+  private static String tests(List<Guard> guards) {
+    return guards.stream()
+        .map(guard -> "(\n" + guard.test().toShell() + "\n)\n")
+        .collect(Collectors.joining());
+  }
+
+  /** It gets no reply to a ping, and has that kernel log. */
+  private record Survivor(String log) implements Host {
+    @Override
+    public NodeName node() {
+      return TARGET;
+    }
+
+    @Override
+    public ScriptOutcome run(String script, String input, Consumer<String> progress) {
+      return new ScriptOutcome.Ended(
+          script.startsWith("ping ") ? new Reply(1, "", "") : new Reply(0, log, ""));
+    }
+
+    @Override
+    public void renew() {}
+
+    @Override
+    public void close() {}
+  }
+
+  private record Unwatched() implements ClusterConnection.Watcher {
+    @Override
+    public Journal journal() {
+      throw new AssertionError("planning runs no step");
+    }
+
+    @Override
+    public void begins(Plan plan) {}
+
+    @Override
+    public void saw(RunEvent event) {}
+
+    @Override
+    public boolean isStopped() {
+      return false;
+    }
+  }
+}

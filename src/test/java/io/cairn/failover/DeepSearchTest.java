@@ -1,0 +1,26 @@
+package io.cairn.failover;
+
+import io.cairn.Golden;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The long searches: {@code ./test --lab search}. */
+@Tag("search")
+class DeepSearchTest {
+  @Test
+  void noFourFaultsBreakAnInvariant(@TempDir Path directory) throws IOException {
+    Searches today = new Searches(Product.today(), directory, new HashMap<>());
+    for (Design design : Design.values()) {
+      today.assertNoCounterexample(design, new Search.Scope(4, Search.Pace.WHEN_SETTLED, ""));
+    }
+    today.assertNoCounterexample(Design.MANUAL, new Search.Scope(3, Search.Pace.AT_ANY_MOMENT, ""));
+    today.assertNoCounterexample(
+        Design.BMCS_AND_WATCHDOGS,
+        new Search.Scope(3, Search.Pace.AT_ANY_MOMENT, "power-off db|fail-disk"));
+    Golden.check(KernelTrace.MODELLED, KernelTrace.text(today.transitions));
+  }
+}

@@ -1,0 +1,78 @@
+package io.cairn.failover;
+
+import java.util.Map;
+
+/**
+ * A model node's replies to the probes that depend on its state. The node {@code first} is called
+ * db1.
+ */
+final class SurveyReplies {
+  private SurveyReplies() {}
+
+  /** By probe; none if the node is off. */
+  static Map<String, String> of(ModelWorld world, ModelNode node, ModelNode first) {
+    if (!node.isOn()) {
+      return Map.of();
+    }
+    boolean runs = node.runsPacemaker();
+    String daemons =
+        "corosync.service active\npacemaker.service active\n"
+            + (node.reachesWitness && world.isWitnessOn ? "witness Connected\n" : "");
+    return Map.of(
+        "drbd:proc",
+        "version: 8.4.11\n" + node.replica.procDrbd(),
+        "drbd:r0",
+        resource(node),
+        "pacemaker:node",
+        "decides\n" + (runs ? daemons : ""),
+        "pacemaker:status",
+        runs ? crmMon(world, node, first) : "",
+        "pacemaker:configuration",
+        runs
+            ? "<configuration>"
+                + ban("db1", node.cib.bans(first))
+                + ban("db2", node.cib.bans(world.peer(first)))
+                + "</configuration>"
+            : "");
+  }
+
+  private static String resource(ModelNode node) {
+    ModelReplica replica = node.replica;
+    return (node.files.has(NodeFiles.MARK)
+            ? "text /" + NodeFiles.MARK + " since 2026-01-01T00:00:00Z\n"
+            : "")
+        + "secret 0\nunit cairn-drbd-r0.service enabled "
+        + (replica.isUp ? "active" : "inactive")
+        + "\ndevice /dev/vdc 536870912\n"
+        + (replica.isBroken ? "unreadable I/O error" : "ids " + replica.generationIds())
+        + "\n";
+  }
+
+  private static String ban(String name, boolean isBanned) {
+    return isBanned
+        ? "<node uname='" + name + "'><nvpair name='cairn-behind-r0' value='yes'/></node>"
+        : "";
+  }
+
+  static String crmMon(ModelWorld world, ModelNode node, ModelNode first) {
+    return "<pacemaker-result><current_dc present=\"true\" with_quorum=\""
+        + world.stack(node).isQuorate()
+        + "\"/>"
+        + member("db1", first, node)
+        + member("db2", world.peer(first), node)
+        + "</pacemaker-result>";
+  }
+
+  private static String member(String name, ModelNode seen, ModelNode by) {
+    boolean isSelf = seen.index == by.index;
+    return "<node name=\""
+        + name
+        + "\" id=\"0\" online=\""
+        + (isSelf || by.view == ModelNode.PeerView.MEMBER)
+        + "\" standby=\""
+        + by.cib.hasInStandby(seen)
+        + "\" unclean=\""
+        + (!isSelf && by.seesPeerUnclean())
+        + "\"/>";
+  }
+}

@@ -1,0 +1,18 @@
+package io.cairn.failover;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The part of the search that runs with every commit. */
+class TwoFaultsTest {
+  @Test
+  void noTwoFaultsBreakAnInvariant(@TempDir Path directory) throws IOException {
+    Searches today = new Searches(Product.today(), directory, new HashMap<>());
+    for (Design design : Design.values()) {
+      today.assertNoCounterexample(design, new Search.Scope(2, Search.Pace.AT_ANY_MOMENT, ""));
+    }
+  }
+}
