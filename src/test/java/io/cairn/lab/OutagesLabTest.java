@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.failover.KernelTrace;
 import io.cairn.lab.Program.Said;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -92,6 +93,9 @@ class OutagesLabTest {
   private void random(int firstSeed, int lastSeed) {
     for (int seed = firstSeed; seed <= lastSeed; seed++) {
       program.cairn("drill", "--random", "1", "--seed", Integer.toString(seed), "--lab").exits(0);
+      for (String node : List.of("db1", "db2")) {
+        KernelTrace.check(program.on(node, KernelTrace.COMMAND).exits(0).text());
+      }
     }
   }
 

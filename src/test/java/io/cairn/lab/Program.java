@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** The program as an administrator starts it: {@code ./cairn}, as a process of its own. */
@@ -104,19 +105,28 @@ final class Program {
    * question takes processor time of the nodes from what is waited for, hence the pause.
    */
   Said cairnUntil(Predicate<Said> answered, String... command) {
+    return until(answered, () -> cairn(command));
+  }
+
+  /** The same for a shell script on a lab VM. */
+  Said onUntil(Predicate<Said> answered, String node, String script) {
+    return until(answered, () -> on(node, script));
+  }
+
+  private Said until(Predicate<Said> answered, Supplier<Said> command) {
     long begun = System.nanoTime();
-    Said said = cairn(command);
+    Said said = command.get();
     while (!answered.test(said)) {
       if (System.nanoTime() - begun > limit.toNanos()) {
         throw new AssertionError(
-            String.join(" ", command)
+            String.join(" ", said.command())
                 + " still says after "
                 + limit.toMinutes()
                 + " min:\n"
                 + said.text());
       }
       LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(5));
-      said = cairn(command);
+      said = command.get();
     }
     return said;
   }

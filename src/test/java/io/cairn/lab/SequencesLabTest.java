@@ -1,0 +1,350 @@
+package io.cairn.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cairn.engine.pacemaker.PacemakerOperations;
+import io.cairn.failover.KernelTrace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Failures in a row, after which only one replica has all acknowledged writes. Each scenario starts
+ * from one checkpoint, under a writing client.
+ */
+@Tag("lab")
+@Tag("sequences")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class SequencesLabTest {
+  private static final String FILE =
+      """
+      cluster: twice
+      nodes:
+        db1:    { ssh: root@10.1.0.5, address: 10.0.254.1, fence: watchdog }
+        db2:    { ssh: root@10.1.0.6, address: 10.0.254.2, fence: watchdog }
+        client: { ssh: root@10.1.0.9 }
+      networks:
+        replication: { subnet: 10.0.254.0/30, interface: eth1 }
+        lan:         { subnet: 10.1.0.0/24, interface: eth0 }
+      layers:
+        r0:   { type: drbd, over: /dev/disk/by-id/virtio-data, nodes: [db1, db2], prefer: db1 }
+        data: { type: ext4, over: r0, mount: /srv/data }
+        ip:   { type: vip, over: data, network: lan, address: 10.1.0.30/24 }
+        log:  { type: service, over: [data, ip], unit: log.service, ready: 7000 }
+      failover: automatic
+      witness: client
+      lab: { memory: 768M, disks: { data: 64M } }
+      """;
+  private static final String BANNED = "crm_attribute --node db2 --name cairn-behind-r0 --query";
+  private static final String WAY_OUT = "cairn failover r0 db2 --accept-data-loss r0";
+
+  private final Program automatic;
+  private final Program manual;
+  private Program program;
+
+  SequencesLabTest() throws IOException {
+    automatic = Program.of("twice.yaml", FILE);
+    manual =
+        Program.of("twice.yaml", FILE.replaceAll(", fence: watchdog|failover: .*|witness: .*", ""));
+    program = manual;
+  }
+
+  @BeforeAll
+  void build() throws IOException {
+    lab("down");
+    lab("up --no-apply");
+    for (String node : List.of("db1", "db2")) {
+      on(node, Files.readString(Path.of("bench/support/log-service.sh")));
+    }
+    save(manual, "manual");
+    save(automatic, "automatic");
+  }
+
+  private void save(Program mode, String checkpoint) {
+    mode.cairn("apply", "--yes", "--lab").exits(0);
+    mode.awaitHealthy("twice");
+    lab("save " + checkpoint);
+  }
+
+  @AfterAll
+  void remove() {
+    lab("down");
+  }
+
+  @AfterEach
+  void drbdHasBehavedAsTheModelSays() {
+    for (String node : List.of("db1", "db2")) {
+      Program.Said log = program.on(node, KernelTrace.COMMAND);
+      // db2 is on at the end of every scenario
+      if (log.exit() == 0 || node.equals("db2")) {
+        KernelTrace.check(log.exits(0).text());
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "systemctl stop cairn-drbd-r0, systemctl start cairn-drbd-r0",
+    "drbdadm disconnect --force r0, drbdadm connect r0"
+  })
+  void aStaleStandbyWaitsForThePrimarysDisk(String leave, String comeBack) {
+    begin(automatic);
+    on("db2", leave);
+    await("db1", BANNED);
+    Acknowledged.await(program, 5);
+    on("db1", "drbdadm detach --force r0");
+    await("db1", "grep ro:Secondary/ /proc/drbd");
+    on("db2", comeBack);
+    await("db2", "grep ds:UpToDate/Diskless /proc/drbd");
+    for (String node : List.of("db1", "db2")) {
+      on(node, "/usr/lib/ocf/resource.d/cairn/node report && crm_resource --wait");
+    }
+    nothingIsPromoted();
+
+    on("db1", "drbdadm attach r0");
+    recoversWithAllWrites();
+  }
+
+  @Test
+  void withManualFailoverAStaleStandbyNeedsTheOperatorsConsent() {
+    begin(manual);
+    on("db2", "systemctl stop cairn-drbd-r0");
+    Acknowledged.await(program, 5);
+    on("db1", "drbdadm detach --force r0");
+    on("db2", "systemctl start cairn-drbd-r0");
+    await("db1", "grep cs:StandAlone /proc/drbd");
+    on("db1", "systemctl stop cairn-r0.target cairn-primary-r0 && drbdadm connect r0");
+    await("db2", "grep ds:UpToDate/Diskless /proc/drbd");
+    nothingIsPromoted();
+    lab("disk replace db1 data");
+    nothingIsPromoted();
+
+    lab("power off db1");
+    failoverIsRefused();
+    program.cairn("failover", "r0", "db2", "--accept-data-loss", "r0", "--yes", "--lab").exits(0);
+    Acknowledged.await(program, 5);
+  }
+
+  @Test
+  void aReplicaThatWasDetachedIsKnownToBeStale() {
+    begin(automatic);
+    on("db2", "drbdadm detach --force r0");
+    await("db1", BANNED);
+    Acknowledged.await(program, 5);
+    lab("power off db1");
+    await("db2", "grep /Unknown /proc/drbd");
+    on("db2", "drbdadm attach r0");
+    await("db2", "grep ds:Outdated/ /proc/drbd");
+    failoverIsRefused();
+
+    lab("power on db1");
+    recoversWithAllWrites();
+  }
+
+  @Test
+  void withManualFailoverADetachIsRememberedAcrossABoot() {
+    begin(manual);
+    on("db2", "drbdadm detach --force r0");
+    Acknowledged.await(program, 5);
+    onlyTheStandbyReturns();
+    failoverIsRefused();
+  }
+
+  @Test
+  void afterABlackoutFailoverSaysSinceWhenWritesMayBeMissing() {
+    begin(manual);
+    onlyTheStandbyReturns();
+    assertThat(program.cairn("failover", "r0", "db2", "--yes", "--lab").exits(0).text())
+        .containsIgnoringWhitespaces(
+            "when the log of an earlier boot of db2 ends. Any later writes of db1 may be missing.");
+    Acknowledged.areKeptOn(program, "db2");
+  }
+
+  private void onlyTheStandbyReturns() {
+    on("client", "touch /root/stop");
+    on("db2", "journalctl --sync");
+    lab("power off db2");
+    lab("power off db1");
+    lab("power on db2");
+    await("db2", "systemctl is-active cairn-drbd-r0");
+  }
+
+  @Test
+  void aCurrentStandbyTakesOverFromADisklessPrimary() {
+    begin(automatic);
+    on("db1", "drbdadm detach --force r0");
+    await("db2", "systemctl is-active log.service");
+    Acknowledged.await(program, 5);
+    on("db1", "drbdadm attach r0");
+    recoversWithAllWrites();
+  }
+
+  @Test
+  void withManualFailoverAPrimarysNewDiskIsRebuiltFromACurrentStandby() {
+    begin(manual);
+    on("db1", "drbdadm detach --force r0");
+    Acknowledged.await(program, 5);
+    on("db1", "systemctl stop cairn-r0.target cairn-primary-r0");
+    lab("disk replace db1 data");
+
+    program.cairn("apply", "--yes", "--lab").exits(0);
+    recoversWithAllWrites();
+  }
+
+  @Test
+  void nothingMovesToANodeWithoutPacemaker() {
+    begin(automatic);
+    on("db2", "systemctl stop pacemaker corosync");
+    assertThat(
+            List.of(
+                program.cairn("move", "log", "db2", "--yes", "--lab").exits(1).text(),
+                program.cairn("maintain", "db1", "--yes", "--lab").exits(1).text()))
+        .allSatisfy(said -> assertThat(said).contains("db2 is not an online member"));
+
+    on("db2", "systemctl start pacemaker");
+    await("db2", "test -e /run/cairn/pacemaker/current-r0");
+    program.cairn("move", "log", "db2", "--yes", "--lab").exits(0);
+    recoversWithAllWrites();
+  }
+
+  @Test
+  void aFullFileSystemLeavesNoBanAndNoUnnoticedCib() {
+    begin(automatic);
+    on(
+        "db1",
+        "d=/var/lib/cairn/pacemaker/behind; mkdir -p $d; mount -t tmpfs -o size=4k x $d; head -c 4096 /dev/zero > $d/fill");
+    on("db2", "chattr +i /var/lib/pacemaker/cib; drbdadm disconnect --force r0");
+    await("db2", "grep ds:Outdated/ /proc/drbd");
+    Acknowledged.await(program, 5);
+    on("db2", "chattr -i /var/lib/pacemaker/cib; drbdadm connect r0");
+    await("db1", "! " + BANNED);
+
+    on("client", "touch /root/stop");
+    assertThat(program.cairn("status", "--lab").text())
+        .contains("twice: degraded", "HA-23", PacemakerOperations.SAVE_CIB);
+    on("db2", PacemakerOperations.SAVE_CIB);
+    program.awaitHealthy("twice");
+    Acknowledged.areKeptOn(program, "db1");
+  }
+
+  /**
+   * Otherwise the witness's vote would cancel its reset, while db1 counts it as fenced, and writes.
+   */
+  @Test
+  void aStandbyThatLostQuorumIsResetEvenIfTheVoteBecomesFree() {
+    begin(automatic);
+    String boot = bootId("db2");
+    lab("link cut db1 db2");
+    await("db1", "journalctl --unit=pacemaker | grep 'for db2 to self-fence'");
+    lab("link cut db1 client");
+    await("db2", "! grep " + boot + " /proc/sys/kernel/random/boot_id");
+
+    lab("link heal db1 client");
+    lab("link heal db1 db2");
+    recoversWithAllWrites();
+  }
+
+  /**
+   * The restarting primary must not take the witness's vote from the standby, even for a moment.
+   */
+  @Test
+  void aRollingRestartResetsNoNode() throws IOException {
+    begin(automatic);
+    List<String> boots = List.of(bootId("db1"), bootId("db2"));
+    program = Program.of("twice.yaml", FILE + "node-timeout: 12s\n");
+    assertThat(program.cairn("apply", "--yes", "--lab").exits(0).text())
+        .containsIgnoringWhitespaces("SBD is not as declared");
+    recoversWithAllWrites();
+    assertThat(List.of(bootId("db1"), bootId("db2"))).isEqualTo(boots);
+  }
+
+  @Test
+  void theLastNodeStopsWithoutAReset() {
+    begin(automatic);
+    String boot = bootId("db1");
+    on("db2", "systemctl stop pacemaker corosync");
+    on("db1", "systemctl stop pacemaker corosync");
+
+    on(
+        "db1",
+        "grep ro:Secondary/Secondary /proc/drbd && grep -x inactive /sys/class/watchdog/watchdog0/state");
+    assertThat(bootId("db1")).isEqualTo(boot);
+  }
+
+  private String bootId(String node) {
+    return on(node, "cat /proc/sys/kernel/random/boot_id").strip();
+  }
+
+  @Test
+  void aDrillReplaysACounterexample() {
+    program = automatic;
+    lab("restore automatic");
+    program.awaitHealthy("twice");
+    assertThat(
+            program
+                .cairn("drill", "--replay", "stop-drbd db2, fail-disk db1, start-drbd db2", "--lab")
+                .exits(0)
+                .text())
+        .contains("no service", "none lost");
+  }
+
+  private void begin(Program mode) {
+    program = mode;
+    lab("restore " + (mode.equals(manual) ? "manual" : "automatic"));
+    Acknowledged.begin(program);
+    Acknowledged.await(program, 5);
+  }
+
+  private void nothingIsPromoted() {
+    assertThat(program.cairn("status", "--lab").text()).contains("DRBD-51", WAY_OUT);
+    program.cairn("apply", "--yes", "--lab").exits(1);
+    for (String node : List.of("db1", "db2")) {
+      on(
+          node,
+          "! systemctl start log.service && grep ro:Secondary/Secondary /proc/drbd && systemctl reset-failed");
+    }
+  }
+
+  private void failoverIsRefused() {
+    assertThat(program.cairn("failover", "r0", "db2", "--yes", "--lab").exits(1).text())
+        .contains("is stale", WAY_OUT)
+        .doesNotContain("has all writes");
+  }
+
+  private void recoversWithAllWrites() {
+    Acknowledged.await(program, 5);
+    // the service handles one connection at a time, and a survey slows an emulated node down
+    on("client", "touch /root/stop");
+    program.awaitHealthy("twice");
+    Acknowledged.areKeptOn(
+        program, on("db1", "drbdadm role r0").startsWith("Primary") ? "db1" : "db2");
+  }
+
+  /** The node may be booting. */
+  private void await(String node, String condition) {
+    String loop =
+        "for _ in $(seq 240); do if { "
+            + condition
+            + "; } > /dev/null 2>&1; then echo reached; exit; fi; sleep 1; done; echo timeout";
+    assertThat(program.onUntil(said -> said.exit() == 0, node, loop).text())
+        .as(condition)
+        .contains("reached");
+  }
+
+  private String on(String node, String script) {
+    return program.on(node, script).exits(0).text();
+  }
+
+  private void lab(String command) {
+    program.cairn(("lab " + command).split(" ")).exits(0);
+  }
+}
