@@ -111,8 +111,16 @@ public final class PrimaryPlacement {
     boolean hasGoodReplica =
         isBeingBuilt
             || target.isUpToDate()
+            || isRebuilt(target)
             || target.minor().filter(ProcDrbd.Minor::isSyncTarget).isPresent();
     return connects && hasGoodReplica;
+  }
+
+  /** Whether this plan attaches a new disk to the connected node. */
+  private boolean isRebuilt(ResourceView.OnNode target) {
+    return target.isConnected()
+        && target.isDiskless()
+        && ReplicaRebuild.of(view).filter(rebuild -> rebuild.to().equals(target)).isPresent();
   }
 
   private boolean mayBeStale(ResourceView.OnNode target) {
@@ -121,7 +129,7 @@ public final class PrimaryPlacement {
 
   /** Whether the peer has the only up-to-date replica for now. */
   private boolean mustWait(ResourceView.OnNode target) {
-    if (target.minor().filter(ProcDrbd.Minor::isSyncTarget).isPresent()) {
+    if (isRebuilt(target) || target.minor().filter(ProcDrbd.Minor::isSyncTarget).isPresent()) {
       return true;
     }
     if (ReplicaRebuild.of(view).filter(rebuild -> rebuild.from().equals(target)).isPresent()) {
@@ -140,7 +148,7 @@ public final class PrimaryPlacement {
         .says("Wait until the local replica is up to date", "the peer may have newer data")
         .runs(view.waits().sync())
         .check(view.guards().isUpToDateHere())
-        .needs(Condition.ready(view.name(), node))
+        .needs(Condition.ready(view.name(), node), DrbdPlanner.up(view.name(), node))
         .provides(synced(view.name(), node))
         .build();
   }
