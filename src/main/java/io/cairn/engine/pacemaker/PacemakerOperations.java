@@ -16,9 +16,10 @@ import java.util.Optional;
 public final class PacemakerOperations {
   /**
    * Shell that makes Pacemaker save the CIB again (daemons/based/pacemaker-based.c,
-   * cib_enable_writes).
+   * cib_enable_writes). Only a change of the configuration is written; a new epoch is not.
    */
-  public static final String SAVE_CIB = "killall -PIPE pacemaker-based; cibadmin --bump";
+  public static final String SAVE_CIB =
+      "killall -PIPE pacemaker-based; crm_attribute --name resave --update 1; crm_attribute --name resave --delete";
 
   private PacemakerOperations() {}
 
