@@ -58,6 +58,8 @@ record LabEvents(
         lab.switchOn(node);
         lab.breakBmc(node, Set.of());
       }
+      case PAUSE -> lab.pause(node);
+      case RESUME -> lab.resume(node);
       case RESET -> {
         lab.power(node, Power.OFF);
         lab.switchOn(node);

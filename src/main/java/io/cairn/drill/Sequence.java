@@ -16,6 +16,7 @@ import static io.cairn.drill.SequenceEvent.Kind.RECONNECT;
 import static io.cairn.drill.SequenceEvent.Kind.RECONNECT_REPLICATION;
 import static io.cairn.drill.SequenceEvent.Kind.REPAIR_DISK;
 import static io.cairn.drill.SequenceEvent.Kind.RESET;
+import static io.cairn.drill.SequenceEvent.Kind.RESUME;
 import static io.cairn.drill.SequenceEvent.Kind.START_DRBD;
 import static io.cairn.drill.SequenceEvent.Kind.START_PACEMAKER;
 import static io.cairn.drill.SequenceEvent.Kind.STOP_DRBD;
@@ -105,6 +106,7 @@ public record Sequence(List<SequenceEvent> events) {
   private static Optional<SequenceEvent.Kind> repair(SequenceEvent.Kind outage) {
     return switch (outage) {
       case POWER_OFF -> Optional.of(POWER_ON);
+      case PAUSE -> Optional.of(RESUME);
       case CUT -> Optional.of(RECONNECT);
       case CUT_REPLICATION -> Optional.of(RECONNECT_REPLICATION);
       case FAIL_DISK -> Optional.of(REPAIR_DISK);
@@ -112,7 +114,7 @@ public record Sequence(List<SequenceEvent> events) {
       case STOP_PACEMAKER -> Optional.of(START_PACEMAKER);
       case FILL_ROOT -> Optional.of(FREE_ROOT);
       case MAINTAIN -> Optional.of(MAINTAIN_DONE);
-      case POWER_ON, RECONNECT, RECONNECT_REPLICATION, MAINTAIN_DONE -> Optional.empty();
+      case POWER_ON, RESUME, RECONNECT, RECONNECT_REPLICATION, MAINTAIN_DONE -> Optional.empty();
       case REPAIR_DISK, START_DRBD, START_PACEMAKER, FREE_ROOT -> Optional.empty();
       case RESET, REBOOT, KILL_COROSYNC, APPLY, REJOIN, MOVE, FAILOVER -> Optional.empty();
     };

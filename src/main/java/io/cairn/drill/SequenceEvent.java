@@ -18,6 +18,8 @@ public record SequenceEvent(Kind kind, NodeName node, NodeName other, Optional<D
   public enum Kind {
     POWER_OFF("%s loses power, with its BMC"),
     POWER_ON("%s is powered on"),
+    PAUSE("%s is paused, with its watchdog"),
+    RESUME("%s is resumed"),
     RESET("%s is reset"),
     REBOOT("%s is rebooted"),
     KILL_COROSYNC("Corosync is killed on %s"),

@@ -173,6 +173,7 @@ public final class SequenceRun implements AutoCloseable {
     List<NodeName> powered =
         nodes.stream()
             .filter(node -> !sequence.awaits(done, SequenceEvent.Kind.POWER_ON, node))
+            .filter(node -> !sequence.awaits(done, SequenceEvent.Kind.RESUME, node))
             .toList();
     powered.forEach(this::keepPowered);
     // without a watchdog, a node that is off with its BMC cannot be fenced

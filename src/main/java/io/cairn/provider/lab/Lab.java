@@ -183,6 +183,18 @@ public final class Lab {
     power.switchOn(node);
   }
 
+  /** Stops a node's processors, clocks and watchdog, as a hypervisor's pause does. */
+  public void pause(NodeName node) {
+    requireNode(node);
+    power.tell(node, "stop");
+  }
+
+  /** Ends a pause. */
+  public void resume(NodeName node) {
+    requireNode(node);
+    power.tell(node, "cont");
+  }
+
   /**
    * Replaces a node with a new server: a new system disk, blank disks and a new host key, with the
    * same name and addresses. Its data is lost.

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -59,6 +60,19 @@ final class NodePower {
         qemu.end();
         start(node);
       }
+    }
+  }
+
+  /** Sends QEMU a command without arguments, unless the node is off. */
+  synchronized void tell(NodeName node, String command) {
+    try (FileLock _ = lock(node)) {
+      if (qemu(node).any()) {
+        try (Qmp qmp = directory.node(node).connect()) {
+          qmp.execute(command, Map.of());
+        }
+      }
+    } catch (IOException e) {
+      throw new LabFailure("Could not send '" + command + "' to " + node, e);
     }
   }
 
