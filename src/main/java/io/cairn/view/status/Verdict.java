@@ -128,9 +128,15 @@ public record Verdict(Health health, String text) {
                     aspect.aspect() + " of " + aspect.node() + ": " + aspect.detail()));
   }
 
+  /**
+   * An outdated script can lose writes. It is no error, which would refuse the plan that updates
+   * it.
+   */
   private static List<Cause> findingCauses(Status status) {
     return status.findings().stream()
-        .filter(finding -> finding.severity() == Severity.ERROR)
+        .filter(
+            finding ->
+                finding.severity() == Severity.ERROR || finding.is(Code.DRBD_OUTDATED_SCRIPT))
         .map(finding -> new Cause(Health.DEGRADED, finding.place() + ": " + finding.title()))
         .toList();
   }
