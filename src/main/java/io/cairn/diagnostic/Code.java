@@ -178,6 +178,7 @@ public enum Code implements MessageCode {
   HA_NEEDS_REBOOT("HA-21", "Pacemaker cannot start a VM before its node is rebooted"),
   HA_OUTDATED_SETUP("HA-22", "Automatic failover needs an update"),
   HA_CIB_UNSAVED("HA-23", "Pacemaker does not save its configuration"),
+  HA_WITNESS_UNCONFIRMED("HA-24", "The connection to the witness is not confirmed yet"),
 
   KVM_RUNS_TWICE("KVM-01", "Virtual machine runs on two nodes"),
   KVM_DISK_NOT_BLANK("KVM-02", "Disk of a virtual machine contains other data"),

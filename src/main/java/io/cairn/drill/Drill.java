@@ -147,7 +147,12 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
                   .formatted(node, others);
       case STANDBY ->
           hasWatchdog()
-              ? "%s continues once the watchdog of %s must have expired".formatted(node, others)
+              ? "%s continues once %s"
+                  .formatted(
+                      node,
+                      cluster.policy().witness().isPresent()
+                          ? "it has the witness's vote"
+                          : "the watchdog of " + others + " must have expired")
               : "%s is suspended until the BMC of %s answers, and then continues"
                   .formatted(node, others);
       case ISOLATE, COROSYNC ->

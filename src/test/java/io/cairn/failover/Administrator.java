@@ -26,6 +26,9 @@ record Administrator(ModelWorld world, ModelNode node) {
       promotes(steps);
     }
     if (!steps.isEmpty()) {
+      if (node.runsPacemaker() && !world.stack(node).isQuorate()) {
+        world.violate("failover does not restore quorum");
+      }
       // the person has agreed to go on from this replica
       own.hasAllWrites = true;
       own.sawItselfStale = false;

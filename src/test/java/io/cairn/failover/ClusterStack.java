@@ -5,7 +5,7 @@ import io.cairn.failover.ModelNode.PeerView;
 import io.cairn.failover.ModelNode.Pending;
 import java.util.List;
 
-/** Corosync, the quorum device, SBD, and Pacemaker's controller and fencer, on one node. */
+/** Corosync, SBD, and Pacemaker's controller and fencer, on one node. */
 record ClusterStack(ModelWorld world, ModelNode node) {
   private ModelNode peer() {
     return world.peer(node);
@@ -30,6 +30,9 @@ record ClusterStack(ModelWorld world, ModelNode node) {
     node.view = PeerView.UNCLEAN;
     node.hadQuorum = false;
     node.hasForcedQuorum = false;
+    node.hasSuspendedWitness = false;
+    node.pause = ModelNode.Pause.NONE;
+    world.witness().closeConnection(node);
     node.cib = node.savedCib;
     node.savesCib = true;
     node.verdict = ModelNode.Verdict.UNSET;
@@ -55,7 +58,7 @@ record ClusterStack(ModelWorld world, ModelNode node) {
       peer().view = PeerView.OFFLINE;
     }
     exit(Daemons.STOPPED);
-    elect();
+    world.witness().elect();
   }
 
   /** votequorum(5): two_node with wait_for_all keeps a quorum once gained. */
@@ -66,6 +69,13 @@ record ClusterStack(ModelWorld world, ModelNode node) {
             || (design().hasWitness() ? world.vote == node.index : node.hadQuorum));
   }
 
+  /**
+   * corosync-quorumtool -e 1. The witness's vote stays expected (votequorum.c, get_total_votes).
+   */
+  void expectOneVote() {
+    node.hasForcedQuorum = !design().hasWitness() || node.hasSuspendedWitness;
+  }
+
   boolean hasDeadRing() {
     return node.view == PeerView.MEMBER && !world.hasRing;
   }
@@ -74,46 +84,29 @@ record ClusterStack(ModelWorld world, ModelNode node) {
     return isQuorate() && !hasDeadRing() && !node.seesPeerUnclean();
   }
 
-  /** Both nodes form their new membership, which waits for the witness (sync_timeout). */
+  /** The node is silent for so long that DRBD, Corosync and the witness drop it. */
+  void pause() {
+    node.pause = ModelNode.Pause.PAUSED;
+    world.hasRing = false;
+    world.hasSession = false;
+    world.witness().closeConnection(node);
+  }
+
+  /**
+   * Both nodes form their new membership, which waits for the witness (sync_timeout). A node that
+   * was paused does so on its own.
+   */
   void noticeLoss() {
     if (!hasDeadRing()) {
       return;
     }
+    node.pause = ModelNode.Pause.NONE;
     for (ModelNode each : world.nodes) {
-      if (each.view == PeerView.MEMBER) {
+      if (each.view == PeerView.MEMBER && each.pause == ModelNode.Pause.NONE) {
         each.view = PeerView.UNCLEAN;
       }
     }
-    elect();
-  }
-
-  /**
-   * ffsplit: the better heuristics, then the present holder, then the lowest node ID
-   * (corosync-qdevice(8)).
-   */
-  void elect() {
-    if (node.view == PeerView.MEMBER || peer().view == PeerView.MEMBER) {
-      return;
-    }
-    int first = score(world.nodes.getFirst());
-    int second = score(world.nodes.getLast());
-    if (first + second == 0) {
-      world.vote = ModelWorld.NOBODY;
-    } else {
-      world.vote = first >= second ? 0 : 1;
-    }
-  }
-
-  private int score(ModelNode candidate) {
-    if (!design().hasWitness()
-        || !world.isWitnessOn
-        || !candidate.reachesWitness
-        || !candidate.runsPacemaker()) {
-      return 0;
-    }
-    DrbdState state = candidate.replica.state;
-    boolean passes = state.primary() || (state.isUpToDate() && state.knowsPeerIsOlder());
-    return (passes ? 3 : 1) + (world.vote == candidate.index ? 1 : 0);
+    world.witness().elect();
   }
 
   /** controld_membership.c, crm_update_quorum. */
@@ -123,7 +116,9 @@ record ClusterStack(ModelWorld world, ModelNode node) {
       exit(Daemons.PANICKED);
     }
     node.isReprieved =
-        peer().view == PeerView.FENCING && node.isOn() && (node.isReprieved || isQuorate());
+        peer().view == PeerView.FENCING
+            && node.isOn()
+            && (node.isReprieved || (isQuorate() && !hasDeadRing()));
   }
 
   /** SBD spares a node that never had quorum, or has it again (sbd-pacemaker.c, compute_status). */
@@ -132,25 +127,43 @@ record ClusterStack(ModelWorld world, ModelNode node) {
         || (design().hasWatchdogs() && node.hadQuorum && !isQuorate());
   }
 
+  /**
+   * Timing.rejoinDelay outlasts a pause that the peer's watchdog allows, and the time that its DRBD
+   * and its node agent then need to notice: an assumption about time, see docs/guarantees.md.
+   */
+  boolean isPastRejoinDelay() {
+    ModelNode peer = peer();
+    boolean isUnaware =
+        !peer.files.has(NodeFiles.WITNESS)
+            && !peer.replica.state.primary()
+            && (peer.files.hasConnectedProof() || world.drbd(peer).hasDeadSession());
+    return !world.model.panicsWithoutQuorum || (peer.pause == ModelNode.Pause.NONE && !isUnaware);
+  }
+
   boolean canJoin() {
     return !world.isSplit && isAlone(node) && isAlone(peer());
   }
 
   private static boolean isAlone(ModelNode each) {
-    return each.runsPacemaker() && (each.view == PeerView.UNCLEAN || each.view == PeerView.OFFLINE);
+    return each.runsPacemaker()
+        && (each.view == PeerView.UNCLEAN
+            || each.view == PeerView.OFFLINE
+            || each.pause == ModelNode.Pause.RESUMED);
   }
 
   /**
    * Joins with this node's CIB. Epochs are not modelled: either CIB may win, but for admin_epoch.
    */
   void join() {
-    ModelCib winner = (peer().cib.rank() > node.cib.rank() ? peer() : node).cib.withRank(0);
+    ModelCib winner = (peer().cib.leads() ? peer() : node).cib.withLead(false);
     world.hasRing = true;
     world.vote = ModelWorld.NOBODY;
     for (ModelNode each : world.nodes) {
       each.view = PeerView.MEMBER;
       each.hasForcedQuorum = false;
-      each.savedCib = each.savedCib.withRank(0);
+      each.hasSuspendedWitness = false;
+      each.pause = ModelNode.Pause.NONE;
+      each.savedCib = each.savedCib.withLead(false);
       each.store(winner);
     }
   }
@@ -167,11 +180,11 @@ record ClusterStack(ModelWorld world, ModelNode node) {
     }
   }
 
-  /** The clock is ahead of any admin_epoch that the peer, which is off, has saved. */
+  /** The clock is ahead of any admin_epoch that the absent peer has. */
   void raiseEpochToClock() {
-    update(node.cib.withRank(2));
-    peer().savedCib = peer().savedCib.withRank(Math.min(1, peer().savedCib.rank()));
-    peer().cib = peer().savedCib;
+    update(node.cib.withLead(true));
+    peer().savedCib = peer().savedCib.withLead(false);
+    peer().cib = peer().cib.withLead(false);
   }
 
   boolean wantsFencing() {
@@ -190,10 +203,11 @@ record ClusterStack(ModelWorld world, ModelNode node) {
 
   /**
    * The timer ignores quorum, and proves nothing (fenced_remote.c, remote_op_watchdog_done). It
-   * only outlasts a watchdog that ran all the time.
+   * only outlasts a watchdog that ran all the time, which also ends a pause.
    */
   boolean canEndWatchdogWait() {
     return node.view == PeerView.FENCING
+        && peer().pause == ModelNode.Pause.NONE
         && (peer().isReprieved || !world.stack(peer()).isWatchdogDue());
   }
 

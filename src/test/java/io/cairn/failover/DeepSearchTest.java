@@ -21,6 +21,11 @@ class DeepSearchTest {
     today.assertNoCounterexample(
         Design.BMCS_AND_WATCHDOGS,
         new Search.Scope(3, Search.Pace.AT_ANY_MOMENT, "power-off db|fail-disk"));
+    today.assertNoCounterexample(
+        Design.BMCS_AND_WATCHDOGS, new Search.Scope(3, Search.Pace.AT_ANY_MOMENT, "pause|cut db1"));
+    today.assertNoCounterexample(
+        Design.BMCS_AND_WITNESS,
+        new Search.Scope(3, Search.Pace.AT_ANY_MOMENT, "pause|cut|power-off"));
     Golden.check(KernelTrace.MODELLED, KernelTrace.text(today.transitions));
   }
 }

@@ -239,6 +239,7 @@ record DrbdKernel(ModelWorld world, ModelNode node) {
   boolean canConnect() {
     return state().conn() == Conn.WAITING
         && peer().state().conn() == Conn.WAITING
+        && !world.peer(node).isPaused()
         && !world.isSplit
         && !world.isReplicationCut;
   }

@@ -15,9 +15,9 @@ record ModelCib(int bits) {
     return has(STANDBY << node.index);
   }
 
-  /** 1 after a handler has raised admin_epoch, and more after an operator has. */
-  int rank() {
-    return bits / RAISED;
+  /** Whether its admin_epoch is known to be above that of the peer's CIB. */
+  boolean leads() {
+    return has(RAISED);
   }
 
   ModelCib withBan(ModelNode node, boolean value) {
@@ -28,8 +28,8 @@ record ModelCib(int bits) {
     return with(STANDBY << node.index, value);
   }
 
-  ModelCib withRank(int rank) {
-    return new ModelCib(bits % RAISED + rank * RAISED);
+  ModelCib withLead(boolean value) {
+    return with(RAISED, value);
   }
 
   private boolean has(int bit) {

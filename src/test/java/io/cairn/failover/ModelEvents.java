@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 
 /** The table of all events. In each row, w is the world and n the node. */
 final class ModelEvents {
+  private static final BiPredicate<ModelWorld, ModelNode> AWAKE = (_, n) -> !n.isPaused();
+
   private final List<ModelEvent> all = new ArrayList<>();
   private final Design design;
   private final int index;
@@ -44,6 +46,7 @@ final class ModelEvents {
     if (design.isAutomatic()) {
       pacemaker();
       pacemakerWork();
+      pauses();
     }
     if (design.hasWitness()) {
       witness();
@@ -52,7 +55,10 @@ final class ModelEvents {
   }
 
   private void drbd() {
-    reaction("boots", (_, n) -> n.power == Power.BOOTING, ModelWorld::boot);
+    reaction(
+        "boots",
+        (w, n) -> n.power == Power.BOOTING && w.stack(n).isPastRejoinDelay(),
+        ModelWorld::boot);
     reaction(
         "DRBD notices the loss",
         (w, n) -> w.drbd(n).hasDeadSession(),
@@ -136,6 +142,16 @@ final class ModelEvents {
           n.savesCib = true;
           n.store(n.cib);
         });
+  }
+
+  /** A paused node does nothing, but can lose power; a reset also stands for its watchdog. */
+  private void pauses() {
+    add(Cause.FAULT, Kind.PAUSE, (w, _) -> w.hasRing, (w, n) -> w.stack(n).pause());
+    add(
+        Cause.REPAIR,
+        Kind.RESUME,
+        (_, n) -> n.isPaused(),
+        (_, n) -> n.pause = ModelNode.Pause.RESUMED);
   }
 
   private void power() {
@@ -318,7 +334,14 @@ final class ModelEvents {
         Cause.REPAIR,
         SequenceEvent.between(Kind.RECONNECT, name, Design.WITNESS),
         (_, n) -> !n.reachesWitness,
-        (_, n) -> n.reachesWitness = true);
+        (w, n) -> {
+          w.witness().closeConnection(n);
+          n.reachesWitness = true;
+        });
+    reaction(
+        "notices the loss of the witness",
+        (w, n) -> design.hasWatchdogs() && !w.witness().isConnected(n),
+        (w, n) -> w.witness().closeConnection(n));
     if (index == 0) {
       all.add(
           new ModelEvent(
@@ -327,7 +350,7 @@ final class ModelEvents {
               Optional.empty(),
               index,
               (w, _) -> !w.hasRing,
-              (w, n) -> w.stack(n).elect()));
+              (w, _) -> w.witness().elect()));
       add(
           Cause.FAULT,
           SequenceEvent.of(Kind.POWER_OFF, Design.WITNESS),
@@ -337,7 +360,10 @@ final class ModelEvents {
           Cause.REPAIR,
           SequenceEvent.of(Kind.POWER_ON, Design.WITNESS),
           (w, _) -> !w.isWitnessOn,
-          (w, _) -> w.isWitnessOn = true);
+          (w, _) -> {
+            w.nodes.forEach(w.witness()::closeConnection);
+            w.isWitnessOn = true;
+          });
     }
   }
 
@@ -347,7 +373,12 @@ final class ModelEvents {
       BiConsumer<ModelWorld, ModelNode> effect) {
     all.add(
         new ModelEvent(
-            name + ": " + text, Cause.CLUSTER, Optional.empty(), index, condition, effect));
+            name + ": " + text,
+            Cause.CLUSTER,
+            Optional.empty(),
+            index,
+            AWAKE.and(condition),
+            effect));
   }
 
   private void advice(
@@ -356,7 +387,12 @@ final class ModelEvents {
       BiConsumer<ModelWorld, ModelNode> effect) {
     all.add(
         new ModelEvent(
-            name + ": " + text, Cause.REPAIR, Optional.empty(), index, condition, effect));
+            name + ": " + text,
+            Cause.REPAIR,
+            Optional.empty(),
+            index,
+            AWAKE.and(condition),
+            effect));
   }
 
   private void add(
@@ -364,7 +400,8 @@ final class ModelEvents {
       Kind kind,
       BiPredicate<ModelWorld, ModelNode> condition,
       BiConsumer<ModelWorld, ModelNode> effect) {
-    add(cause, SequenceEvent.of(kind, name), condition, effect);
+    boolean endsPause = kind == Kind.RESUME || kind == Kind.POWER_OFF || kind == Kind.RESET;
+    add(cause, SequenceEvent.of(kind, name), endsPause ? condition : AWAKE.and(condition), effect);
   }
 
   private void add(

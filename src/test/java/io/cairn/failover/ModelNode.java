@@ -25,6 +25,13 @@ final class ModelNode implements Cloneable {
     MEMBER
   }
 
+  /** RESUMED: the node runs again after a pause, and its Corosync has not noticed the pause yet. */
+  enum Pause {
+    NONE,
+    PAUSED,
+    RESUMED
+  }
+
   /** The values of the attribute cairn-replica-r0. */
   enum Verdict {
     UNSET,
@@ -45,6 +52,7 @@ final class ModelNode implements Cloneable {
   ModelReplica replica;
   NodeFiles files;
   Power power = Power.ON;
+  Pause pause = Pause.NONE;
   boolean isRootFull;
   boolean reachesWitness = true;
   boolean runsStack;
@@ -54,6 +62,9 @@ final class ModelNode implements Cloneable {
   PeerView view = PeerView.UNCLEAN;
   boolean hadQuorum;
   boolean hasForcedQuorum;
+
+  /** corosync-qdevice is stopped, and quorum.device.votes is 0. */
+  boolean hasSuspendedWitness;
 
   /** It has had quorum since its peer began to wait for its watchdog. */
   boolean isReprieved;
@@ -78,6 +89,10 @@ final class ModelNode implements Cloneable {
 
   boolean isOn() {
     return power == Power.ON;
+  }
+
+  boolean isPaused() {
+    return pause == Pause.PAUSED;
   }
 
   boolean runsPacemaker() {
@@ -109,6 +124,8 @@ final class ModelNode implements Cloneable {
         .add(view, 2)
         .add(hadQuorum)
         .add(hasForcedQuorum)
+        .add(hasSuspendedWitness)
+        .add(pause, 2)
         .add(isReprieved)
         .add(cib.bits(), 6)
         .add(savedCib.bits(), 6)

@@ -48,6 +48,10 @@ final class ModelWorld implements Cloneable {
     return new ClusterStack(this, node);
   }
 
+  ModelWitness witness() {
+    return new ModelWitness(this);
+  }
+
   NodeTools tools(ModelNode node) {
     return new NodeTools(this, node);
   }

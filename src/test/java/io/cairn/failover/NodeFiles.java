@@ -13,6 +13,7 @@ final class NodeFiles {
   static final String MARK = "var/lib/cairn/holder/r0";
   static final String OLD_MARK = "var/lib/cairn/drbd/r0.old-mark";
   static final String MEMBER = "run/cairn/pacemaker/member";
+  static final String WITNESS = "run/cairn/pacemaker/witness";
   private static final Pattern ALONE = Pattern.compile("(?<=alone 0000000)\\d");
 
   final int id;
@@ -46,6 +47,15 @@ final class NodeFiles {
 
   NodeFiles afterBoot() {
     return derive("boot", files -> files.keySet().removeIf(path -> path.startsWith("run/")));
+  }
+
+  /** The record of a closed connection to the witness is as good as none. */
+  NodeFiles withoutWitness() {
+    return derive("witness", files -> files.remove(WITNESS));
+  }
+
+  boolean hasConnectedProof() {
+    return "connected\n".equals(texts.get("run/cairn/pacemaker/current-r0"));
   }
 
   /** The clock has two values: what scripts write is "now", until the resource comes up again. */

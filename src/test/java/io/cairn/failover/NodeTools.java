@@ -19,8 +19,8 @@ final class NodeTools implements ScriptRuns.Environment {
     UP("drbd.sh", "up r0", "holder|drbd"),
     PRIMARY("drbd.sh", "primary r0", "holder|drbd"),
     BOOT("drbd.sh", "boot r0", "holder|drbd"),
-    FENCE_PEER("fence-peer.sh", "r0 db1 db2", "current|behind"),
-    STACK_START("stack", "start", "current|behind|holder"),
+    FENCE_PEER("fence-peer.sh", "r0 db1 db2", "current|behind|witness"),
+    STACK_START("stack", "start", "current|behind|holder|witness"),
     STACK_STOP("stack", "stop", "holder"),
     AGENT_START("node", "start", "pacemaker"),
     AGENT_MONITOR("node", "monitor", "pacemaker"),
@@ -40,7 +40,7 @@ final class NodeTools implements ScriptRuns.Environment {
   private final ModelNode node;
   private Pattern visible = ALL_FILES;
   private boolean isNodeAgent;
-  private boolean isStart;
+  private boolean isDrbdScript;
   private int seconds = 1_800_000_000;
 
   NodeTools(ModelWorld world, ModelNode node) {
@@ -51,7 +51,7 @@ final class NodeTools implements ScriptRuns.Environment {
   int run(Script script) {
     visible = script.files;
     isNodeAgent = script.text.endsWith("/node");
-    isStart = script == Script.STACK_START;
+    isDrbdScript = script.text.endsWith("/drbd.sh");
     return run(script.text);
   }
 
@@ -66,7 +66,7 @@ final class NodeTools implements ScriptRuns.Environment {
         node.files.only(visible),
         node.replica.procDrbd(),
         isNodeAgent && (node.savedCib.bans(node) || node.savedCib.bans(world.peer(node))),
-        isStart && world.model.design.hasWatchdogs());
+        !isDrbdScript && world.model.design.hasWatchdogs());
   }
 
   @Override
@@ -89,7 +89,26 @@ final class NodeTools implements ScriptRuns.Environment {
     if (call.startsWith("systemctl") || call.startsWith("date") || call.startsWith("sleep")) {
       return Optional.of(system(call));
     }
-    return Optional.of(node.runsPacemaker() ? pacemaker(call) : new Reply(102, "", ""));
+    if (!node.runsPacemaker()) {
+      return Optional.of(new Reply(102, "", ""));
+    }
+    return Optional.of(
+        call.startsWith("corosync") || call.startsWith("ss ") ? corosync(call) : pacemaker(call));
+  }
+
+  private Reply corosync(String call) {
+    return switch (call) {
+      case "corosync-quorumtool -s" -> says(world.witness().quorumStatus(node));
+      case "corosync-quorumtool -e 1" -> does(world.stack(node)::expectOneVote);
+      case "corosync-cmapctl -s quorum.device.votes u32 0" ->
+          does(() -> node.hasSuspendedWitness = true);
+      case "corosync-qdevice-tool -s" -> says("State: Connected");
+      case "ss -Htnep state established dport = :5403" ->
+          world.witness().isConnected(node)
+              ? says("users:((\"corosync-qdevic\",pid=9,fd=8)) ino:7 sk:1")
+              : OK;
+      default -> throw unknown(call);
+    };
   }
 
   private Reply drbd(String call) {
@@ -135,6 +154,10 @@ final class NodeTools implements ScriptRuns.Environment {
           "systemctl stop cairn-primary-r0.service",
           "systemctl stop cairn-boot-r0.service cairn-r0.target cairn-primary-r0.service" ->
           does(world.drbd(node)::demote);
+      case "systemctl stop corosync-qdevice.service" ->
+          does(() -> world.witness().closeConnection(node));
+      // ClusterStack.join does that unit's work
+      case "systemctl --quiet is-active cairn-restore-witness.service" -> OK;
       case "systemctl start corosync.service pacemaker.service" ->
           node.daemons == ModelNode.Daemons.STOPPED ? does(world.stack(node)::start) : OK;
       default -> throw unknown(call);
@@ -146,18 +169,14 @@ final class NodeTools implements ScriptRuns.Environment {
     boolean seesPeer = node.view == ModelNode.PeerView.MEMBER;
     return switch (call) {
       case "crm_mon --one-shot --output-as=xml" -> says(SurveyReplies.crmMon(world, node, node));
+      case "crm_node --quorum" -> says(world.stack(node).isQuorate() ? "1" : "0");
       case "crm_node --partition" -> says(seesPeer ? "db1 db2" : "db1");
-      case "corosync-quorumtool -s" ->
-          says(
-              "Nodes: 2\nQuorate: "
-                  + (world.stack(node).isQuorate() ? "Yes" : "No")
-                  + "\nQuorum: 2\nMembership information\n 1 1 db1 (local)"
-                  + (seesPeer ? "\n 2 1 db2" : ""));
-      case "corosync-quorumtool -e 1" -> does(() -> node.hasForcedQuorum = true);
+      case "cibadmin --query --scope nodes" -> says("<nodes/>");
+      // the members of a ring have the same CIB
+      case "cibadmin --query --scope nodes --node db2 --timeout 4" ->
+          world.hasRing ? says("<nodes/>") : FAILED;
       case "stonith_admin --confirm db2" -> does(() -> node.view = ModelNode.PeerView.OFFLINE);
       case "cibadmin --query --xpath /cib --no-children" -> says("<cib admin_epoch=\"0\"/>");
-      case "cibadmin --modify --xml-text <cib admin_epoch=\"1\"/>" ->
-          update(node.cib.withRank(Math.max(1, node.cib.rank())));
       case "cibadmin --modify --xml-text <cib admin_epoch=\"100000040\"/>" ->
           does(world.stack(node)::raiseEpochToClock);
       case "crm_attribute --node db1 --name cairn-behind-r0 --query --quiet --default no",

@@ -39,14 +39,12 @@ final class ScriptSandbox {
       write(LIBRARY + script.getKey(), moved(script.getValue()));
     }
     write(LIBRARY + "health.sh", "examine() { failed='' pending=''; }\n");
-    write(
-        LIBRARY + "cluster.sh",
-        "resources=r0 settled=1 ping_addresses=''\nclient_networks() { interfaces='' addresses=''; }\n");
+    write("proc/9/fdinfo/8", "ino:\t7\n");
     write("proc/uptime", "1.00 1.00\n");
     write("proc/sys/kernel/hostname", "db1\n");
     write("etc/drbd.d/r0.res", "  on db1 {\n    device /dev/drbd0 minor 0;\n  on db2 {\n");
     write("etc/systemd/system/cairn-r0.target", "");
-    write("etc/corosync/corosync.conf", "");
+    write("etc/corosync/corosync.conf", "algorithm: ffsplit\n");
     write("var/lib/cairn/pacemaker/decides", "");
     for (String directory : STATE) {
       Files.createDirectories(root.resolve(directory));
@@ -109,6 +107,10 @@ final class ScriptSandbox {
     write(
         "var/lib/pacemaker/cib/cib.xml",
         input.hasSavedBan() ? "<nvpair name=\"cairn-behind-r0\" value=\"yes\"/>\n" : "");
+    write(
+        LIBRARY + "cluster.sh",
+        "resources=r0 settled=1 ping_addresses=''\nclient_networks() { interfaces='' addresses=''; }\n"
+            + (input.hasWatchdog() ? "witness_port=5403\n" : ""));
     if (input.hasWatchdog()) {
       write(WATCHDOG, "");
     } else if (written.remove(WATCHDOG) != null) {

@@ -11,7 +11,7 @@ final class SurveyReplies {
 
   /** By probe; none if the node is off. */
   static Map<String, String> of(ModelWorld world, ModelNode node, ModelNode first) {
-    if (!node.isOn()) {
+    if (!node.isOn() || node.isPaused()) {
       return Map.of();
     }
     boolean runs = node.runsPacemaker();
@@ -58,6 +58,7 @@ final class SurveyReplies {
     return "<pacemaker-result><current_dc present=\"true\" with_quorum=\""
         + world.stack(node).isQuorate()
         + "\"/>"
+        + (world.model.panicsWithoutQuorum ? "<cluster_options no-quorum-policy=\"suicide\"/>" : "")
         + member("db1", first, node)
         + member("db2", world.peer(first), node)
         + "</pacemaker-result>";

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.failover.KernelTrace;
+import io.cairn.graph.ClusterName;
+import io.cairn.graph.NodeName;
+import io.cairn.provider.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -251,6 +254,71 @@ class SequencesLabTest {
     lab("link heal db1 client");
     lab("link heal db1 db2");
     recoversWithAllWrites();
+  }
+
+  @Test
+  void aPrimaryWithTheFirstVoteDoesNotWaitForFencing() {
+    begin(automatic);
+    lab("power off db2");
+    await("db1", "grep ds:UpToDate/Outdated /proc/drbd");
+    Acknowledged.await(program, 5);
+    assertThat(on("db1", "journalctl --identifier=cairn-fence"))
+        .contains("db2 has lost the witness's vote");
+    System.out.println(
+        "without the standby, the client waited " + Acknowledged.silence(program) + " s");
+
+    lab("power on db2");
+    recoversWithAllWrites();
+  }
+
+  /** The standby never loses quorum, and its CIB has no ban. */
+  @Test
+  void aStandbyThatWasPausedGetsTheVoteButDoesNotTakeOver() {
+    begin(automatic);
+    String boot = bootId("db2");
+    // a connection that broke during the pause would cost db2 its quorum for a moment
+    lab("link cut db2 client");
+    await("db1", "corosync-quorumtool -s | grep 'NV,NMW db2'");
+    // after the pause, corosync-qdevice must reconnect before Corosync misses the token
+    on("db2", "corosync-cmapctl -s totem.token u32 12000");
+    Lab vms = Lab.ofUser(new ClusterName("twice"), _ -> {});
+    vms.pause(new NodeName("db2"));
+    await("db1", "grep ds:UpToDate/Outdated /proc/drbd");
+    Acknowledged.await(program, 5);
+    lab("power off db1");
+    await("client", "! corosync-qnetd-tool -l | grep 'Node ID'");
+    lab("link heal db2 client");
+    vms.resume(new NodeName("db2"));
+    await("db2", "crm_mon --one-shot | grep 'OFFLINE: . db1'");
+    on("db2", "crm_resource --wait && corosync-quorumtool -s && grep ro:Secondary/ /proc/drbd");
+    assertThat(bootId("db2")).isEqualTo(boot);
+    assertThat(program.cairn("status", "--lab").text())
+        .contains("the replica on db2 is not known to be current");
+    on("db2", "corosync-cmapctl -s totem.token u32 3000; chronyc makestep");
+
+    lab("power on db1");
+    recoversWithAllWrites();
+  }
+
+  @Test
+  void failoverNeedsNoWitnessAndLaterTakeoversAreAutomaticAgain() {
+    begin(automatic);
+    on("client", "systemctl stop corosync-qnetd");
+    lab("power off db2");
+    lab("power off db1");
+    lab("power on db2");
+    await("db2", "crm_mon --one-shot | grep 'WITHOUT quorum'");
+    program.cairn("failover", "r0", "db2", "--yes", "--lab").exits(0);
+    Acknowledged.await(program, 5);
+
+    on("client", "systemctl start corosync-qnetd");
+    lab("power on db1");
+    recoversWithAllWrites();
+    on("db2", "corosync-quorumtool -s | grep 'Expected votes: *3'");
+    lab("power off db2");
+    await("db1", "systemctl is-active log.service");
+    Acknowledged.areKeptOn(program, "db1");
+    lab("power on db2");
   }
 
   /**

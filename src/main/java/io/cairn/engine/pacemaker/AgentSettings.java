@@ -46,7 +46,8 @@ record AgentSettings(Members members, NodeName node, Engines engines) {
                     checks().stream().filter(each -> each.repair().isPresent()).toList(),
                     HealthCheck::unit,
                     each -> "repair=" + Shell.quote(each.repair().orElseThrow())))
-            .text();
+            .text()
+        + (members.haveFinalVote() ? "\nwitness_port=" + Qdevice.PORT + "\n" : "");
   }
 
   private String networks(Layer.Drbd resource) {

@@ -21,6 +21,9 @@ record BanRules(Members members, NodeName node, NodeFacts facts) {
     if (Scripts.deciding(members).stream().anyMatch(file -> !file.isIn(facts))) {
       outdated.add("resource agents of another version");
     }
+    if (members.haveFinalVote() && !Qdevice.DROP_IN.isIn(facts)) {
+      outdated.add(Qdevice.DROP_IN.path() + " is not as declared");
+    }
     PacemakerFacts.of(facts)
         .option("no-quorum-policy")
         .filter(

@@ -76,6 +76,11 @@ record Members(Cluster cluster) {
     return nodes().stream().anyMatch(node -> cluster.node(node).fencing().watchdog());
   }
 
+  /** Whether a node that the witness refuses its vote is certain to be reset. */
+  boolean haveFinalVote() {
+    return haveWatchdogs() && witness().isPresent();
+  }
+
   /** The fence devices of all nodes. */
   List<FenceDevice> fenceDevices() {
     return nodes().stream().flatMap(node -> FenceDevice.of(node, cluster).stream()).toList();

@@ -108,6 +108,11 @@ record PacemakerFacts(
     return words.contains("witness Connected");
   }
 
+  /** Whether the node agent has yet to confirm the connection to the witness with the peer. */
+  boolean hasUnconfirmedWitness() {
+    return reachesWitness() && words.contains("witness unconfirmed");
+  }
+
   /** A prefix of the checksum of the CA certificate that the node trusts for the witness. */
   Optional<String> witnessCa() {
     return after("ca ").findFirst();

@@ -20,6 +20,9 @@ record QuorumRules(Members members, NodeName node, PacemakerFacts seen) {
       findings.add(softdog());
     }
     List<NodeName> nodes = members.nodes();
+    if (seen.hasUnconfirmedWitness() && nodes.stream().allMatch(seen::sees)) {
+      findings.add(unconfirmedWitness());
+    }
     for (NodeName other : nodes.stream().filter(seen::sees).toList()) {
       seen.linksDownTo(nodes.indexOf(other) + 1)
           .forEach(link -> findings.add(linkDown(other, link)));
@@ -38,6 +41,16 @@ record QuorumRules(Members members, NodeName node, PacemakerFacts seen) {
                     : ", and waits for you."),
             "Bring %s back; 'cairn apply' sets it up again. The cause, on %s:\n  journalctl -u corosync-qdevice"
                 .formatted(witness, node));
+  }
+
+  private Finding unconfirmedWitness() {
+    return Finding.warning(Code.HA_WITNESS_UNCONFIRMED)
+        .at(Location.of(node))
+        .saw("a new connection to the witness", "a connection that the node agent has confirmed")
+        .because(
+            "If its peer fails now, this node cannot tell whether the peer had the vote, and does not take over.",
+            "The node agent confirms the connection within seconds. If this persists, on %s:\n  sh -x %s report"
+                .formatted(node, Scripts.NODE_AGENT));
   }
 
   private Finding softdog() {

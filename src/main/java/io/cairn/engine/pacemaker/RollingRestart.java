@@ -62,7 +62,8 @@ record RollingRestart(Context context, Members members) {
       }
     }
     for (Daemons daemons : all()) {
-      List<Condition> needs = daemons.leavesCluster() ? List.copyOf(before) : List.of();
+      List<Condition> needs =
+          daemons.leavesCluster() ? List.copyOf(before) : joinedBefore(daemons.node());
       daemons.step().ifPresent(step -> steps.add(step.needs(keys).needs(needs).build()));
       if (daemons.leavesCluster() && !isAllAtOnce) {
         before.add(Condition.member(daemons.node()));
@@ -88,6 +89,19 @@ record RollingRestart(Context context, Members members) {
                                     .needsCertificate(daemons.node())));
   }
 
+  /**
+   * A running node waits for those that are down. It may have quorum only from 'cairn failover',
+   * which a reload ends; and a joining node would lose its quorum if this one stopped.
+   */
+  private List<Condition> joinedBefore(NodeName node) {
+    List<NodeName> down =
+        all().stream()
+            .filter(daemons -> !PacemakerFacts.of(daemons.facts()).isUp())
+            .map(Daemons::node)
+            .toList();
+    return down.contains(node) ? List.of() : down.stream().map(Condition::member).toList();
+  }
+
   private static Condition stopped(NodeName node) {
     return new Condition("pacemaker stopped on " + node);
   }
@@ -102,6 +116,7 @@ record RollingRestart(Context context, Members members) {
             .runs(
                 Command.script(FencePeer.DISTRUST_WATCHDOGS),
                 Command.exec("systemctl", "stop", "--", "pacemaker.service"))
+            .needs(joinedBefore(node))
             .provides(stopped(node));
     // as late as possible, since there is no failover meanwhile
     members

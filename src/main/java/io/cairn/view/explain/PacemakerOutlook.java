@@ -23,7 +23,8 @@ record PacemakerOutlook(Baseline baseline, List<NodeName> members) {
           Code.HA_CLIENT_NETWORK_LOST,
           Code.HA_START_FAILED,
           Code.HA_STANDBY,
-          Code.HA_UNMANAGED);
+          Code.HA_UNMANAGED,
+          Code.HA_WITNESS_UNCONFIRMED);
 
   PacemakerOutlook {
     members = List.copyOf(members);

@@ -108,7 +108,10 @@ record ResourceOutage(Baseline baseline, PacemakerOutlook pacemaker, Layer.Drbd 
               .formatted(active, deadlock.get(), resource.name()));
     }
     if (isManaged(lost)) {
-      return continues(active, " I/O is suspended until " + lost + " is fenced.", left);
+      boolean isVoteEnough =
+          cluster().policy().witness().isPresent() && cluster().node(lost).fencing().watchdog();
+      String until = isVoteEnough ? active + " has the witness's vote" : lost + " is fenced";
+      return continues(active, " I/O is suspended until " + until + ".", left);
     }
     return pacemaker.hasSpareVote(lost)
         ? is(Outcome.CONTINUES, active + " stays active.")

@@ -1,4 +1,6 @@
 #!/bin/sh
+# after 'cairn failover' without the witness, that unit starts corosync-qdevice when the peer has joined
+! systemctl --quiet is-active cairn-restore-witness.service || exit 0
 systemctl reset-failed corosync-qdevice.service 2> /dev/null || true
 systemctl start corosync-qdevice.service
 waited=0

@@ -9,12 +9,24 @@ until crm_mon --one-shot --output-as=xml 2> /dev/null | grep -q '<current_dc pre
   waited=$((waited + 1)); sleep 1
 done
 is_quorate() { corosync-quorumtool -s | grep -q '^Quorate: *Yes'; }
+# Corosync expects the vote of a configured witness, whatever -e says (exec/votequorum.c, get_total_votes). Restoring that
+# vote needs the peer's for quorum, and corosync-qdevice refuses to run until then (qdevice-net-algo-ffsplit.c).
+suspend_witness() {
+  systemctl stop corosync-qdevice.service
+  corosync-cmapctl -s quorum.device.votes u32 0
+  systemctl --quiet is-active cairn-restore-witness.service ||
+    systemd-run --quiet --collect --unit=cairn-restore-witness --property=BindsTo=corosync.service sh -c '
+      until corosync-quorumtool -s | grep -q "^Nodes: *2" && corosync-cmapctl -s quorum.device.votes u32 1; do sleep 3; done
+      systemctl reset-failed corosync-qdevice.service
+      systemctl start corosync-qdevice.service'
+}
 for node in $dead; do stonith_admin --confirm "$node"; done
 # votequorum(5); both last only until the others are back
 if ! is_quorate; then
   if grep -q 'wait_for_all: 1' /etc/corosync/corosync.conf; then
     corosync-cmapctl -s quorum.cancel_wait_for_all u8 1
   else
+    ! grep -q 'algorithm: ffsplit' /etc/corosync/corosync.conf || suspend_witness
     corosync-quorumtool -e "$votes"
   fi
 fi

@@ -12,6 +12,7 @@ resource=$1 first_node=$2 use=${4:-one}
 . /usr/local/lib/cairn/cluster.sh
 
 say() { logger --tag cairn-fence --priority "daemon.$1" "$resource: $2"; }
+read_quorum() { quorum="$(corosync-quorumtool -s 2> /dev/null | tr -s ' \n' '  ') "; }
 
 # Sets $seen to online, standby, offline (fenced, or shut down cleanly) or unknown. A node without quorum knows nothing.
 look_at_peer() {
@@ -19,8 +20,8 @@ look_at_peer() {
   seen=unknown
   case $status in *' with_quorum="true"'*) ;; *) return 0 ;; esac
   case $status in *"<node name=\"$peer\" id="*) ;; *) return 0 ;; esac
-  status=${status#*"<node name=\"$peer\" id="}
-  case ${status%%>*} in
+  entry=${status#*"<node name=\"$peer\" id="}
+  case ${entry%%>*} in
     *' online="true"'*' standby="true"'*' unclean="false"'*) seen=standby ;;
     *' online="true"'*' unclean="false"'*) seen=online ;;
     *' online="false"'*' unclean="false"'*) seen=offline ;;
@@ -41,19 +42,31 @@ peer_knows_its_ban() {
     [ $((left % 5)) != 4 ] || { look_at_peer; [ "$seen" != offline ] || return 1; }
   done
   ban_peer || return 1
-  case "$(corosync-quorumtool -s 2> /dev/null | tr -s ' \n' '  ') " in
+  read_quorum
+  case $quorum in
     *' Quorate: Yes '*' Membership information '*" $peer "*) ;;
     *) return 1 ;;
   esac
 }
 
 # The absent peer's CIB lacks the ban, and must lose when the peer returns: the higher admin_epoch wins (Pacemaker
-# Explained, "CIB Properties").
+# Explained, "CIB Properties"). The peer may have raised its own earlier, so this follows the clock, as 'cairn failover' does.
+# Pacemaker saves it with the next change, which is the ban.
 outrank_peer() {
   epoch=$(cibadmin --query --xpath /cib --no-children 2> /dev/null) || return 1
   epoch=${epoch#*' admin_epoch="'}
   epoch=${epoch%%[!0-9]*}
-  cibadmin --modify --xml-text "<cib admin_epoch=\"$((epoch + 1))\"/>" > /dev/null 2>&1
+  clock=$((($(date +%s) - 1700000000) % 2000000000))
+  cibadmin --modify --xml-text "<cib admin_epoch=\"$((clock > epoch ? clock : epoch + 1))\"/>" > /dev/null 2>&1
+}
+
+# Whether this primary is alone, and has the witness's first vote since the split: see has_kept_witness. The peer then cannot
+# take over, even before it is fenced. Pacemaker 3 prints the policy "suicide" as "fence".
+has_first_vote() {
+  [ -n "${witness_port:-}" ] && [ "$use" = one ] && is_primary || return 1
+  case $status in *' no-quorum-policy="suicide"'* | *' no-quorum-policy="fence"'*) ;; *) return 1 ;; esac
+  read_quorum
+  case $quorum in *' Nodes: 1 '*' Quorate: Yes '*' Flags: Quorate '*) has_kept_witness ;; *) return 1 ;; esac
 }
 
 # Dual primary: only one node can continue. The first node acts sooner, so that they do not fence each other; it may have to
@@ -91,10 +104,16 @@ fi
 tries=0
 while [ -n "$state" ] && ! is_connected && { is_primary || [ $tries -lt 300 ]; }; do
   look_at_peer
-  if [ $seen = unknown ] || ! is_unbanned "$self"; then
+  if [ $seen = unknown ]; then
+    # the peer may rejoin before the ban is written
+    if has_first_vote && is_unbanned "$self" && outrank_peer && ban_peer && has_first_vote; then
+      say warning "$peer has lost the witness's vote, and may not take over until it is resynchronized"
+      exit 4
+    fi
+  elif ! is_unbanned "$self"; then
     : # if two nodes banned each other, both would write
   elif [ $seen = offline ]; then
-    if ban_peer && outrank_peer; then
+    if outrank_peer && ban_peer; then
       say warning "$peer is fenced or shut down, and may not take over until it is resynchronized"
       exit 7
     fi

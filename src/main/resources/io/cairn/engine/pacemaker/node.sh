@@ -44,6 +44,15 @@ outdate_if_banned() {
   esac
 }
 
+# See has_kept_witness. In this order: the peer must answer after the witness has accepted the connection.
+confirm_witness() {
+  [ -n "${witness_port:-}" ] && [ -n "$peer" ] && ! has_kept_witness && is_member "$peer" || return 0
+  socket=$(ss -Htnep state established dport = ":$witness_port" |
+    sed -n 's|.*"corosync-qdevic",pid=\([0-9]*\),fd=\([0-9]*\)).* ino:\([0-9]*\) .*|\1/fdinfo/\2 \3|p')
+  [ -n "$socket" ] && corosync-qdevice-tool -s 2> /dev/null | grep -q '^State:[[:space:]]*Connected' &&
+    controller=$(pidof -s pacemaker-controld) && has_same_bans && echo "$socket $controller" > "$run/witness"
+}
+
 # Each address is pinged once for all resources, and all at the same time.
 ping_all() {
   pings='' silent=' '
@@ -105,6 +114,7 @@ report() {
     publish "cairn-trouble-$resource" $trouble
     compare_with_peer
   done
+  confirm_witness
   # see read_proof
   [ ! -e "$run/member" ] || echo "$since_boot" > "$run/member"
   return 0

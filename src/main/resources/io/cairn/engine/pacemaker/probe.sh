@@ -28,6 +28,10 @@ for service in corosync.service pacemaker.service corosync-qdevice.service sbd.s
     sbd.service:active) ! read -r name < /sys/class/watchdog/watchdog0/identity || echo "watchdog $name" ;;
   esac
 done
+if [ -e /run/cairn/pacemaker/member ] && grep -qs '^witness_port=' /usr/local/lib/cairn/cluster.sh; then
+  # shellcheck source=/dev/null
+  (. /usr/local/lib/cairn/replica.sh && has_kept_witness) 2> /dev/null || echo 'witness unconfirmed'
+fi
 [ ! -s /etc/corosync/authkey ] || echo "key $(sha256sum < /etc/corosync/authkey | cut -c 1-12)"
 [ ! -s /etc/corosync/qdevice/net/nssdb/cairn-ca ] || echo "ca $(sha256sum < /etc/corosync/qdevice/net/nssdb/cairn-ca | cut -c 1-12)"
 [ ! -e /etc/systemd/system/corosync.service.d/cairn-watchdog.conf ] || echo 'sbd of cairn'

@@ -72,6 +72,29 @@ read_proof() {
   [ "$proof" != connected ] || [ $((since_boot - ${monitored:-$since_boot})) -le 120 ] || proof=expired
 }
 
+# With a witness and watchdogs, the first vote after a split is final. The witness votes for a node only after the other one
+# has acknowledged a refusal, which resets it, or has lost its connection (qnetd-algo-ffsplit.c, qnetd_algo_ffsplit_do). So
+# the peer cannot have had the vote alone while this node keeps the connection that the node agent has confirmed.
+# $run/witness has that socket's fdinfo file and inode (proc_pid_fdinfo(5)), and the PID of Pacemaker's controller: a new one
+# would not know of an earlier loss of quorum (controld_membership.c, crm_update_quorum).
+has_kept_witness() {
+  [ -s "$run/witness" ] && read -r fdinfo inode controller < "$run/witness" || return 1
+  [ -e "/proc/$fdinfo" ] && [ -e "/proc/$controller" ] || return 1
+  while read -r key value; do
+    [ "$key$value" != "ino:$inode" ] || return 0
+  done < "/proc/$fdinfo"
+  return 1
+}
+
+# Asks the peer itself: after a split, this node's CIB lags behind the membership.
+has_same_bans() {
+  is_member "$peer" && peer_nodes=$(cibadmin --query --scope nodes --node "$peer" --timeout 4 2> /dev/null) &&
+    [ "$peer_nodes" = "$(cibadmin --query --scope nodes 2> /dev/null)" ]
+}
+
+# Asks twice, since a slow answer or a change between the two queries would cost the replica its proof.
+knows_its_bans() { [ -z "${witness_port:-}" ] || has_kept_witness || has_same_bans || has_same_bans; }
+
 # Whether the peer is banned in a CIB that both nodes share, and this replica has a bitmap UUID: DRBD sets one before it
 # writes without the peer's disk (drbd_state.c, after_state_ch). Neither is a proof alone.
 is_peer_known_stale() {
@@ -94,7 +117,12 @@ is_peer_known_stale() {
 # (drbd_receiver.c, receive_state; drbd_state.c, sanitize_state). So a diskless node may stay primary, but not become it.
 judge_replica() {
   read_proof
+  if [ "$proof" = connected ] && ! is_primary && { ! is_connected || is_peer_diskless; }; then
+    knows_its_bans || proof=expired
+  fi
   replica=unusable
+  # a primary outside the cluster may have a quorum of its own, from 'cairn failover'
+  case $state in *' ro:Secondary/Primary '*) [ "$proof" = connected ] || is_member "$peer" || return 0 ;; esac
   if is_peer_diskless; then
     case $proof:$state in
       *' ro:Primary/'*' ds:UpToDate/'* | connected:*' ds:UpToDate/'*) replica=usable ;;

@@ -28,6 +28,7 @@ class ReplicaTest {
 
   ReplicaTest(@TempDir Path folder) throws IOException {
     node = AgentBed.in(folder);
+    node.program("crm_node", "echo a b");
     node.program("crm_mon", crmMon(true, "online=\"false\" unclean=\"false\""));
   }
 
@@ -77,6 +78,14 @@ class ReplicaTest {
     node.run("node.sh", "start");
     assertThat(promotion()).isEqualTo(1);
     assertThat(node.calls()).doesNotContain(BAN);
+  }
+
+  @Test
+  void aNodeIsNoStandbyOfAPrimaryOutsideItsPartition() throws Exception {
+    node.program("crm_node", "echo a");
+    node.drbd(IN_SYNC);
+    node.run("node.sh", "start");
+    assertThat(node.calls()).contains("attrd_updater --name cairn-replica-r0 --update unusable");
   }
 
   @Test
@@ -258,8 +267,18 @@ class ReplicaTest {
     node.clock(1200);
 
     assertThat(promotion()).isEqualTo(7);
+  }
+
+  /** Pacemaker reads admin_epoch as an int. */
+  @ParameterizedTest
+  @CsvSource({"1800000000, 100000000", "0, 3", "4100000000, 400000000"})
+  void aBanOfAnAbsentPeerOutranksItsCibWhateverTheClockSays(long now, int epoch) throws Exception {
+    node.drbd(FROZEN);
+    node.program("date", "echo " + now);
+    assertThat(promotion()).isEqualTo(7);
     assertThat(node.calls())
-        .containsSubsequence(BAN, "cibadmin --modify --xml-text <cib admin_epoch=\"3\"/>");
+        .containsSubsequence(
+            "cibadmin --modify --xml-text <cib admin_epoch=\"" + epoch + "\"/>", BAN);
   }
 
   private int promotion() throws Exception {

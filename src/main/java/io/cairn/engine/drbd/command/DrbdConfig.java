@@ -211,7 +211,8 @@ public final class DrbdConfig {
     DrbdOptions options = resource.declared().options();
     DrbdOptions.Link link = options.link().between(one, other);
     boolean isCompared = link == DrbdOptions.Link.WAN || resource.resync() == Resync.COMPARED;
-    return waiting(link)
+    return waiting(
+            link, resource.failover() == Failover.AUTOMATIC && !resource.declared().isShared())
         + (isCompared ? "    csums-alg sha1;\n" : "")
         + buffer(link, options.congestion().between(one, other));
   }
@@ -237,17 +238,19 @@ public final class DrbdConfig {
 
   /**
    * The timeouts for the peer, in units of 0.1 s and 1 s. On a WAN link a few seconds of silence
-   * are not a failure.
+   * are not a failure. Writes wait for a dead peer for ping-int plus ping-timeout; 7 s is the least
+   * ping-int beside that timeout.
    */
-  private static String waiting(DrbdOptions.Link link) {
+  private static String waiting(DrbdOptions.Link link, boolean isUrgent) {
     return switch (link) {
       case LAN ->
           """
               timeout 60;
               connect-int 10;
-              ping-int 10;
+              ping-int %d;
               ping-timeout 20;
-          """;
+          """
+              .formatted(isUrgent ? 7 : 10);
       case WAN ->
           """
               timeout 100;
