@@ -67,4 +67,11 @@ public final class FencePeer {
   public static Condition isThere(NodeName node) {
     return new Condition("who fences a copy on " + node);
   }
+
+  /**
+   * Whether that installed handler keeps the target of a live migration from banning the source.
+   */
+  public static boolean knowsMigrations(String installed) {
+    return installed.contains("/run/cairn/migration/");
+  }
 }

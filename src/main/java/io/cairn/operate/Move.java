@@ -189,7 +189,8 @@ public final class Move {
         vm.orElse(null) instanceof VmMove.Live live
             ? live.plan()
             : ResourceRelocation.walk(context, shifts);
-    return new Prospect.Possible(base, from, to, shifts, plan, vm);
+    return new Prospect.Possible(
+        base, from, to, shifts, PacemakerOperations.requiringMember(plan, to, context), vm);
   }
 
   private static Optional<LayerState> state(Context context, Layer.Drbd resource, NodeName node) {
@@ -201,7 +202,7 @@ public final class Move {
   /** Runs the move, and rolls it back if a step fails or the operator stops it. */
   public static Outcome run(ClusterConnection site, Prospect.Possible move) {
     if (move.vm().orElse(null) instanceof VmMove.Live live) {
-      return live.run(site);
+      return live.run(site, move.plan());
     }
     Runner.Report prepared = site.prepare(move.plan());
     long begun = System.nanoTime();

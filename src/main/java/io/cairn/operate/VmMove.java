@@ -1,13 +1,14 @@
 package io.cairn.operate;
 
 import io.cairn.engine.Context;
+import io.cairn.engine.FencePeer;
 import io.cairn.engine.drbd.command.NodeScript;
+import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.ReplicationLink;
+import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.firewall.FirewallEngine;
 import io.cairn.engine.machine.LiveMigration;
 import io.cairn.engine.machine.MigrationObstacles;
-import io.cairn.engine.pacemaker.PacemakerOperations;
-import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Failover;
 import io.cairn.graph.Layer;
@@ -15,7 +16,6 @@ import io.cairn.graph.NodeName;
 import io.cairn.plan.Plan;
 import io.cairn.run.Runner;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,10 +30,10 @@ public sealed interface VmMove {
     }
 
     /** Runs the migration. After a failure the nodes decide where the VM runs; this reports it. */
-    Move.Outcome run(ClusterConnection site) {
-      Runner.Report prepared = site.prepare(plan());
+    Move.Outcome run(ClusterConnection site, Plan plan) {
+      Runner.Report prepared = site.prepare(plan);
       long begun = System.nanoTime();
-      Runner.Report report = prepared.isComplete() ? site.run(plan()) : prepared;
+      Runner.Report report = prepared.isComplete() ? site.run(plan) : prepared;
       if (report.isComplete()) {
         return new Move.Outcome.Migrated(Duration.ofNanos(System.nanoTime() - begun));
       }
@@ -106,13 +106,14 @@ public sealed interface VmMove {
   /** These scripts take part in a migration, and in the recovery from an interrupted one. */
   private static Optional<String> outdatedScript(
       Layer.Drbd resource, NodeName node, Context context) {
-    List<ManagedFile> scripts = new ArrayList<>(List.of(NodeScript.file()));
-    if (context.cluster().failover(resource) == Failover.AUTOMATIC) {
-      scripts.addAll(PacemakerOperations.fencePeerScripts());
+    NodeFacts facts = context.facts(node).orElseThrow();
+    String outdated = " on " + node + " is not of this version of Cairn";
+    if (facts.file(DrbdPaths.SCRIPT).found().filter(NodeScript::distrustsOldMark).isEmpty()) {
+      return Optional.of(DrbdPaths.SCRIPT + outdated);
     }
-    return scripts.stream()
-        .filter(script -> !script.isIn(context.facts(node).orElseThrow()))
-        .findFirst()
-        .map(script -> "%s on %s is not of this version of Cairn".formatted(script.path(), node));
+    boolean lacksHandler =
+        context.cluster().failover(resource) == Failover.AUTOMATIC
+            && facts.file(FencePeer.SCRIPT).found().filter(FencePeer::knowsMigrations).isEmpty();
+    return lacksHandler ? Optional.of(FencePeer.SCRIPT + outdated) : Optional.empty();
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
+import io.cairn.engine.step.Step;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
 import io.cairn.operate.Move;
@@ -34,6 +35,7 @@ class TakeoverReadinessTest {
     "HA-19, false, name=\"stonith-watchdog-timeout\", name=\"other\"",
     "HA-20, false, (<resource id=\"cairn-r0\" .* managed=\")true, $1false",
     "SERVICE-02, false, (?m)^\\| unit active$, '| unit active\n| listens 127.0.0.1:5432\n| listens [::1]:5432'",
+    "HA-24, false, (?m)^\\| decides$, '| decides\n| witness unconfirmed'",
     "HA-11, true, watchdog i6300ESB timer, watchdog Software Watchdog"
   })
   void isTold(String code, boolean isHealthy, String seen, String instead) throws IOException {
@@ -55,6 +57,25 @@ class TakeoverReadinessTest {
             new Move.Prospect.Impossible(
                 "db2 is in standby: Pacemaker would stop the resource there.",
                 "When the maintenance is finished: cairn maintain db2 --done"));
+  }
+
+  @Test
+  void theTargetOfAMoveChecksItsMembershipAgain() throws IOException {
+    Context context = PlanCasesTest.context(HEALTHY);
+    Move.Prospect.Possible move =
+        (Move.Prospect.Possible)
+            Move.plan(
+                context,
+                context.cluster().layer(new LayerName("r0")),
+                new NodeName("db2"),
+                Move.Mode.LIVE);
+    assertThat(move.plan().steps())
+        .filteredOn(
+            step ->
+                step.guards().stream()
+                    .anyMatch(guard -> guard.test().toShell().contains("crm_node --quorum")))
+        .extracting(Step::id)
+        .containsExactly("r0/promote@db2");
   }
 
   private Context context(String seen, String instead) throws IOException {

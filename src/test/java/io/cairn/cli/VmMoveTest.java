@@ -5,6 +5,7 @@ import static io.cairn.cli.AlteredCase.withReply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.engine.Context;
+import io.cairn.engine.FencePeer;
 import io.cairn.engine.drbd.command.NodeScript;
 import io.cairn.engine.machine.LiveMigration;
 import io.cairn.engine.step.Subject;
@@ -14,6 +15,7 @@ import io.cairn.operate.Move;
 import io.cairn.operate.VmMove;
 import io.cairn.plan.Planner;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -74,6 +76,16 @@ class VmMoveTest {
             "other: { type: ext4, over: /dev/disk/by-id/virtio-gone, mount: /srv/o }");
     assertThat(Planner.plan(context).isRefused()).isTrue();
     assertThat(way(context)).isInstanceOf(VmMove.Live.class);
+  }
+
+  @Test
+  void theScriptsOfFormat3AllowAMigration() throws IOException {
+    Path scripts = Path.of("src/test/resources/failover/format-3");
+    String script = Files.readString(scripts.resolve("drbd.sh.txt"));
+    assertThat(way(withReply(cluster, "host2", "file:" + NodeScript.file().path(), _ -> script)))
+        .isInstanceOf(VmMove.Live.class);
+    assertThat(Files.readString(scripts.resolve("fence-peer.sh.txt")))
+        .matches(FencePeer::knowsMigrations);
   }
 
   @Test

@@ -3,12 +3,13 @@ package io.cairn.engine.pacemaker;
 import io.cairn.engine.Context;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.step.Command;
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
+import io.cairn.plan.Plan;
 import java.util.List;
 import java.util.Optional;
 
@@ -121,6 +122,25 @@ public final class PacemakerOperations {
             .isPresent();
   }
 
+  /**
+   * The plan, whose first step on that node fails if the node has left the cluster since the
+   * survey.
+   */
+  public static Plan requiringMember(Plan plan, NodeName node, Context context) {
+    Guard isMember =
+        Guard.that(
+            "the node is a member of the Pacemaker cluster", "[ \"$(crm_node --quorum)\" = 1 ]");
+    Optional<Step> first =
+        plan.steps().stream().filter(step -> step.node().equals(node)).findFirst();
+    return running(context).contains(node)
+        ? new Plan(
+            plan.steps().stream()
+                .map(step -> first.equals(Optional.of(step)) ? step.guardedBy(isMember) : step)
+                .toList(),
+            plan.after())
+        : plan;
+  }
+
   /** Puts that node into standby, or takes it out. */
   public static List<Step> standby(NodeName node, boolean aside, Context context) {
     return running(context).stream()
@@ -154,10 +174,5 @@ public final class PacemakerOperations {
   private static boolean hasShared(Cluster cluster) {
     return cluster.layers().values().stream()
         .anyMatch(layer -> layer instanceof Layer.Drbd resource && resource.isShared());
-  }
-
-  /** The scripts that decide about a replica when DRBD loses its peer. */
-  public static List<ManagedFile> fencePeerScripts() {
-    return List.of(Scripts.replica(), Scripts.fencePeer());
   }
 }

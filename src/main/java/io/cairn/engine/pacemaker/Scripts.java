@@ -50,7 +50,7 @@ final class Scripts {
             program(POWER_ON, text("power-on.sh")),
             fencePeer(),
             script(HOLD, text("pacemaker.sh"))));
-    if (members.haveWatchdogs() && members.witness().isPresent()) {
+    if (members.haveFinalVote()) {
       all.add(Qdevice.DROP_IN);
     }
     return all;
@@ -71,11 +71,11 @@ final class Scripts {
         text("stack.sh").replace("# PAIRS\n", StackedPairAgent.handOver(members)));
   }
 
-  static ManagedFile replica() {
+  private static ManagedFile replica() {
     return script(LIBRARY + "replica.sh", text("replica.sh"));
   }
 
-  static ManagedFile fencePeer() {
+  private static ManagedFile fencePeer() {
     return script(FencePeer.SCRIPT, text("fence-peer.sh"));
   }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * One step of a plan on one node: shown, rehearsed, written down and run from the same value.
@@ -57,6 +58,13 @@ public record Step(
       case Action.Carry(_, _, var write) -> List.of(write);
       case Action.Upload(_, var write) -> List.of(write);
     };
+  }
+
+  /** The same step with a further guard. */
+  public Step guardedBy(Guard guard) {
+    List<Guard> all = Stream.concat(guards.stream(), Stream.of(guard)).toList();
+    return new Step(
+        id, subject, node, mark, effect, intent, why, diff, all, action, checks, needs, provides);
   }
 
   /** The same step with further conditions. */

@@ -30,4 +30,9 @@ public final class NodeScript {
   public static boolean trustsDisklessPeer(String installed) {
     return installed.contains("drbdadm primary") && !installed.contains("/Diskless");
   }
+
+  /** Whether that installed script refuses a promotion on a marker from before the boot. */
+  public static boolean distrustsOldMark(String installed) {
+    return installed.contains("old_mark");
+  }
 }
