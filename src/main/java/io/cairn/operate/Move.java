@@ -5,6 +5,8 @@ import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.pacemaker.ManualTakeover;
 import io.cairn.engine.pacemaker.PacemakerOperations;
+import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;
@@ -12,6 +14,7 @@ import io.cairn.graph.NodeName;
 import io.cairn.plan.Plan;
 import io.cairn.run.Runner;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -189,8 +192,20 @@ public final class Move {
         vm.orElse(null) instanceof VmMove.Live live
             ? live.plan()
             : ResourceRelocation.walk(context, shifts);
-    return new Prospect.Possible(
-        base, from, to, shifts, PacemakerOperations.requiringMember(plan, to, context), vm);
+    Plan guarded =
+        PacemakerOperations.isStillMember(to, context)
+            .map(guard -> guardFirstStep(plan, to, guard))
+            .orElse(plan);
+    return new Prospect.Possible(base, from, to, shifts, guarded, vm);
+  }
+
+  private static Plan guardFirstStep(Plan plan, NodeName node, Guard guard) {
+    List<Step> steps = new ArrayList<>(plan.steps());
+    plan.steps().stream()
+        .filter(step -> step.node().equals(node))
+        .findFirst()
+        .ifPresent(first -> steps.set(steps.indexOf(first), first.guardedBy(guard)));
+    return new Plan(steps, plan.after());
   }
 
   private static Optional<LayerState> state(Context context, Layer.Drbd resource, NodeName node) {

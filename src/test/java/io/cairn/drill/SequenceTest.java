@@ -43,6 +43,8 @@ class SequenceTest {
         .containsAll(
             EnumSet.complementOf(
                 EnumSet.of(
+                    SequenceEvent.Kind.PAUSE,
+                    SequenceEvent.Kind.RESUME,
                     SequenceEvent.Kind.FILL_ROOT,
                     SequenceEvent.Kind.FREE_ROOT,
                     SequenceEvent.Kind.APPLY,

@@ -9,7 +9,6 @@ import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
-import io.cairn.plan.Plan;
 import java.util.List;
 import java.util.Optional;
 
@@ -123,22 +122,15 @@ public final class PacemakerOperations {
   }
 
   /**
-   * The plan, whose first step on that node fails if the node has left the cluster since the
-   * survey.
+   * Fails if the node has left the cluster since the survey; empty if Pacemaker was not running
+   * there.
    */
-  public static Plan requiringMember(Plan plan, NodeName node, Context context) {
-    Guard isMember =
-        Guard.that(
-            "the node is a member of the Pacemaker cluster", "[ \"$(crm_node --quorum)\" = 1 ]");
-    Optional<Step> first =
-        plan.steps().stream().filter(step -> step.node().equals(node)).findFirst();
-    return running(context).contains(node)
-        ? new Plan(
-            plan.steps().stream()
-                .map(step -> first.equals(Optional.of(step)) ? step.guardedBy(isMember) : step)
-                .toList(),
-            plan.after())
-        : plan;
+  public static Optional<Guard> isStillMember(NodeName node, Context context) {
+    return Optional.of(
+            Guard.that(
+                "the node is a member of the Pacemaker cluster",
+                "[ \"$(crm_node --quorum)\" = 1 ]"))
+        .filter(_ -> running(context).contains(node));
   }
 
   /** Puts that node into standby, or takes it out. */
