@@ -171,6 +171,20 @@ final class ReadyServersTest {
   }
 
   @Test
+  void serverWithOneThreadAnswersTwoChecksAtOnce() throws Exception {
+    String sequential =
+        """
+        exec perl -MIO::Socket::INET -e '
+          $server = IO::Socket::INET->new(LocalAddr => "127.0.0.1:$ENV{port}", Listen => 5);
+          while ($client = $server->accept) { 1 while <$client> }'""";
+    try (var server = new LoopbackServer("nobody", sequential)) {
+      server.await("PORT", 0);
+      String check = ReadinessProbe.test(LoopbackServer.ready(String.valueOf(server.port)));
+      assertThat(LoopbackServer.run(check + " & " + check + " && wait $!")).isEqualTo(ANSWER);
+    }
+  }
+
+  @Test
   void httpAnswersUnlessWithServerError() throws Exception {
     try (var server = new LoopbackServer("nobody", NGINX.formatted(""))) {
       server.await("http://:PORT", 0);

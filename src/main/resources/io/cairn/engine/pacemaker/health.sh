@@ -26,18 +26,33 @@ has_only_failed_parts() {
   esac
 }
 
+# One query for all units that stop with this one; it succeeds if any has failed (systemctl(1), is-failed).
+has_broken_parts() {
+  case $unit in cairn-* | *.mount) return 1 ;; esac
+  # shellcheck disable=SC2086
+  [ -n "$consists_of" ] && systemctl --quiet is-failed -- $consists_of || return 1
+  [ -n "$(dead_parts "$unit")" ] || has_only_failed_parts
+}
+
+# Prints a paragraph for each unit, in the order of the arguments, and stops at an error (systemctl-show.c, verb_show).
+show_units() {
+  [ $# = 0 ] || systemctl show --property=ActiveState,NRestarts,Where,Job,MainPID,ConsistsOf -- "$@"
+}
+
+# Reads the next paragraph of show_units.
 read_unit() {
-  active='' restarts=0 where='' job='' main_pid=''
-  systemctl show --property=ActiveState,NRestarts,Where,Job,MainPID -- "$unit" > "$run/unit-$resource" || return 1
-  while IFS='=' read -r key value; do
+  active='' restarts=0 where='' job='' main_pid='' consists_of=''
+  while IFS='=' read -r key value && [ -n "$key" ]; do
     case $key in
       ActiveState) active=$value ;;
       NRestarts) restarts=$value ;;
       Where) where=$value ;;
       Job) job=$value ;;
       MainPID) main_pid=$value ;;
+      ConsistsOf) consists_of=$value ;;
     esac
-  done < "$run/unit-$resource"
+  done
+  [ -n "$active" ]
 }
 
 # With RestartSec= of some seconds a unit never reaches systemd's start limit, and so never fails. Here three restarts
@@ -55,7 +70,9 @@ is_looping() {
 
 # After an error ext4 and XFS may still be listed as rw, but fail every fsync (fs/ext4/fsync.c, fs/xfs/xfs_file.c).
 is_writable() {
-  ! grep -qsE '^Options=(.*,)?ro(,|$)' "/etc/systemd/system/$unit" || return 0
+  [ ! -e "/etc/systemd/system/$unit" ] || while IFS='=' read -r key value; do
+    case $key:,$value, in Options:*,ro,*) return 0 ;; esac
+  done < "/etc/systemd/system/$unit"
   [ -w "$where" ] || { echo 'it is read-only' >&2; return 1; }
   sync -- "$where"
 }
@@ -79,7 +96,7 @@ begin_check() {
   fi
   : > "$run/result-$unit"
   {
-    ("$@") 2> "$run/reason-$unit"
+    "$@" 2> "$run/reason-$unit"
     echo $? > "$run/result-$unit"
   } < /dev/null > /dev/null 2>&1 &
   echo $! > "$run/checker-$unit"
@@ -146,13 +163,16 @@ judge_check() {
 examine() { # [units-only]
   failed='' pending='' checked='' mounts=''
   read_clock
-  for unit in $(units); do
-    read_unit || { pending=yes; continue; }
+  examined=$(units)
+  # shellcheck disable=SC2086
+  show_units $examined > "$run/unit-$resource"
+  for unit in $examined; do
+    read_unit <&8 || { pending=yes; continue; }
     if is_looping; then
       fail fatal 'is in a restart loop'
     elif [ -n "$job" ] || { [ "$active" != active ] && [ "$active" != inactive ] && [ "$active" != failed ]; }; then
       pending=yes
-    elif [ "$active" != active ] || [ -n "$(dead_parts "$unit")" ] || has_only_failed_parts; then
+    elif [ "$active" != active ] || has_broken_parts; then
       fail ended 'does not run'
     elif [ -n "$where" ]; then
       mounts="$mounts $unit"
@@ -161,7 +181,7 @@ examine() { # [units-only]
       read_tolerance "$unit"
       [ $# != 0 ] || [ -z "$tolerance" ] || begin_check check_health "$unit"
     fi
-  done
+  done 8< "$run/unit-$resource"
   await_checks
   # while DRBD waits for the peer to be fenced nothing can answer, and no other node would do better
   read_state

@@ -1,6 +1,6 @@
 #!/bin/bash
 # ready.sh PROTOCOL MODE HOST PORT FLOATING_IP AUTHORITY PATH
-# Sends a server one request in its own protocol, using only bash builtins.
+# Sends a server one request in its own protocol, with bash builtins.
 #
 #   MODE         strict: only PROTOCOL is an answer. guess: PROTOCOL was inferred from the port number, so any sign of
 #                life in another protocol is an answer too.
@@ -81,13 +81,15 @@ connect() {
 # TCP handshake even for a process that is stopped or deadlocked, so a connection alone proves nothing.
 accepts() {
   local end=$((SECONDS + $1)) before=0 queue socket
-  while ((SECONDS < end)); do
+  while ((SECONDS < end + $1 / 2)); do
     listeners
     queue=""
     for socket in "${sockets[@]}"; do [ "${socket% *}" != "$listener" ] || queue=$((queue + ${socket#* })); done
     [ -n "$queue" ] || return 1
     ((queue == 0 || queue < before)) && return
     before=$queue
+    # some more time without this connection: a server with one thread may wait on it, with another check in its queue
+    ((SECONDS < end)) || { exec 3<&-; sleep 0.1; continue; }
     # a pause without a process; a reply or a hang-up ends it, and shows that the connection was accepted
     read -r -d "" -n 1 -t 0.1 -u 3 _ 2> /dev/null
     [ $? -gt 128 ] || return 0

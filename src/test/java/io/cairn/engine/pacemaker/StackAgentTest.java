@@ -3,6 +3,7 @@ package io.cairn.engine.pacemaker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,8 +28,14 @@ class StackAgentTest {
     service("active", 0);
     node.program(
         "systemctl",
-        "case $2 in --property=ActiveState,*) cat \"$4\" ;; --property=Where) pwd ;;"
-            + " --property=ControlGroup) echo /db ;; esac");
+        """
+        case $2 in
+          --property=ActiveState,*) shift 3; for unit; do cat "$unit" || exit; echo; done ;;
+          --property=Where) pwd ;;
+          --property=ControlGroup) echo /db ;;
+          --property=Wants,ConsistsOf) [ ! -e failed-part ] || printf 'part.service\\npart.service\\n' ;;
+          is-failed) [ -e failed-part ] ;;
+        esac""");
     node.program("ask", "");
     node.program("sync", "");
     node.program("stat", "echo 100000 4096 1000 2000");
@@ -156,5 +163,42 @@ class StackAgentTest {
     node.program("stat", "echo 100000 4096 1000 2000");
     assertThat(monitorAt(1020)).isZero();
     assertThat(node.calls()).containsOnlyOnce(RESTART);
+  }
+
+  @Test
+  void aHealthyMonitorShowsAllUnitsAtOnce() throws Exception {
+    assertThat(monitorAt(1000)).isZero();
+    assertThat(node.calls())
+        .filteredOn(call -> call.startsWith("systemctl show"))
+        .singleElement()
+        .asString()
+        .endsWith("-- data.mount db.service");
+  }
+
+  @Test
+  void aFailedPartOfAnActiveUnitIsRestarted() throws Exception {
+    node.write("db.service", "ActiveState=active\nMainPID=0\nConsistsOf=part.service\n");
+    assertThat(monitorAt(1000)).isZero();
+    assertThat(node.calls()).noneMatch(call -> call.startsWith("systemctl start"));
+    node.write("failed-part", "");
+    assertThat(monitorAt(1010)).isZero();
+    assertThat(node.calls())
+        .contains("systemctl start --no-block -- db.service part.service cairn-r0.target");
+  }
+
+  @Test
+  void aUnitThatSystemdDoesNotShowIsNoFailure() throws Exception {
+    Files.delete(folder.resolve("db.service"));
+    assertThat(monitorAt(1000)).isZero();
+    assertThat(node.calls()).contains("sync -- " + folder).doesNotContain(RESTART);
+  }
+
+  @Test
+  void onlyAFileSystemThatIsDeclaredReadOnlyIsNotSynced() throws Exception {
+    node.program("sync", "exit 1");
+    node.write("etc/systemd/system/data.mount", "[Mount]\nOptions=noatime,ro\n");
+    assertThat(monitorAt(1000)).isZero();
+    node.write("etc/systemd/system/data.mount", "[Mount]\nOptions=errors=remount-ro\n");
+    assertThat(monitorAt(1010)).isEqualTo(1);
   }
 }
