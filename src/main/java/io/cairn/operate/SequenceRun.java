@@ -55,6 +55,7 @@ public final class SequenceRun implements AutoCloseable {
   private final DrillWriter writer;
   private final List<DrillPoller> samplers;
   private final List<Sample> samples = new ArrayList<>();
+  private Optional<Context> recovered = Optional.empty();
 
   /** Begins to write to the file system, which is mounted on {@code active}. */
   public SequenceRun(Setting setting, Layer.Drbd resource, Layer.FileSystem data, NodeName active) {
@@ -104,9 +105,9 @@ public final class SequenceRun implements AutoCloseable {
     }
     close();
     DrillResult.Client client =
-        wrong.isEmpty()
-            ? writer.result(site, site.glance())
-            : new DrillResult.Client(writer.answers(), Optional.empty());
+        recovered
+            .map(now -> writer.result(site, now))
+            .orElseGet(() -> new DrillResult.Client(writer.answers(), Optional.empty()));
     return new SequenceResult(sequence, client, samples(), wrong);
   }
 
@@ -215,8 +216,11 @@ public final class SequenceRun implements AutoCloseable {
     if (!isSettled()) {
       return false;
     }
-    Context now = site.glance();
-    return setting.isHealthy().test(now) && !MaintenanceMode.isOn(now) && isServed();
+    recovered =
+        Optional.of(site.glance())
+            .filter(
+                now -> setting.isHealthy().test(now) && !MaintenanceMode.isOn(now) && isServed());
+    return recovered.isPresent();
   }
 
   private boolean isPresent(NodeName node) {
