@@ -29,16 +29,6 @@ record NodeNeeds(List<Engine> engines) {
     engines = List.copyOf(engines);
   }
 
-  /** All packages that may be needed, on any distribution and with any time service. */
-  SequencedSet<String> packages(Cluster cluster, NodeName node) {
-    SequencedSet<String> packages = new TreeSet<>();
-    for (Distribution distribution : Distribution.ALL) {
-      packages.addAll(packages(cluster, node, distribution));
-    }
-    packages.add(CHRONY);
-    return packages;
-  }
-
   /** The required packages that are not installed. */
   SequencedSet<String> missing(Cluster cluster, NodeName node, NodeFacts facts) {
     SequencedSet<String> packages = packages(cluster, node, Distribution.orDebian(facts.system()));
@@ -70,7 +60,8 @@ record NodeNeeds(List<Engine> engines) {
                     .map(engine -> engine.requirements(layer, cluster)));
   }
 
-  private SequencedSet<String> packages(Cluster cluster, NodeName node, Distribution distribution) {
+  /** The packages on that distribution, without a time service. */
+  SequencedSet<String> packages(Cluster cluster, NodeName node, Distribution distribution) {
     SequencedSet<String> packages = new TreeSet<>(distribution.basicPackages());
     ofLayers(cluster, node).forEach(needs -> packages.addAll(needs.packages()));
     if (cluster.backup().isPresent() && !cluster.bottomUpOn(node).isEmpty()) {

@@ -1,13 +1,18 @@
 package io.cairn.engine.node;
 
 import io.cairn.engine.NotifyMarker;
+import io.cairn.engine.fact.Distribution;
 import io.cairn.engine.fact.Probe;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
+import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.SequencedSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The probes that run on every node. */
 final class NodeProbes {
@@ -22,13 +27,15 @@ final class NodeProbes {
   static List<Probe> of(Cluster cluster, NodeName node, NodeNeeds needs) {
     List<Probe> probes = new ArrayList<>();
     probes.add(new Probe(MODULES, modules(needs.modules(cluster, node))));
-    SequencedSet<String> packages = needs.packages(cluster, node);
+    Function<Distribution, SequencedSet<String>> packages =
+        distribution -> needs.packages(cluster, node, distribution);
     probes.add(
         new Probe(
             CANDIDATES,
             String.join("\n", Needrestart.PROBE, NotifyMarker.SCRIPT, candidates(packages))));
     probes.add(new Probe(TIME, TIME_SCRIPT, TimeFacts.UNITS));
-    boolean hasLxc = packages.contains("lxc");
+    boolean hasLxc =
+        Distribution.ALL.stream().map(packages).anyMatch(names -> names.contains("lxc"));
     if (carriesDrbd(cluster, node) || hasLxc) {
       probes.add(
           new Probe(
@@ -77,9 +84,24 @@ final class NodeProbes {
   }
 
   // apt is queried only for missing packages: it takes a second to read its lists
-  private static String candidates(SequencedSet<String> wanted) {
+  private static String candidates(Function<Distribution, SequencedSet<String>> packages) {
+    // an unsupported system counts as the first distribution, as in Distribution.orDebian
+    String cases =
+        Distribution.ALL.reversed().stream()
+            .map(
+                each ->
+                    "%s) wanted='%s %s' ;;\n"
+                        .formatted(
+                            each.equals(Distribution.ALL.getFirst())
+                                ? "*"
+                                : Shell.quote(each.name().toLowerCase(Locale.ROOT)),
+                            NodeNeeds.CHRONY,
+                            String.join(" ", packages.apply(each))))
+            .collect(Collectors.joining());
     return """
-        wanted='%s'
+        [ ! -r /etc/os-release ] || . /etc/os-release
+        case "${ID:-} ${VERSION_ID:-}" in
+        %sesac
         installed=" $(dpkg-query -W -f '${Package}=${db:Status-Status} ' $wanted 2> /dev/null)"
         missing=
         for package in $wanted; do
@@ -89,7 +111,7 @@ final class NodeProbes {
         stat -c 'initrd %%s' /boot/initrd.img-* 2> /dev/null
         find /var/lib/apt/lists -maxdepth 1 -name '*_Packages*' 2> /dev/null | grep -q . || { echo 'no lists'; exit 0; }
         apt-cache policy $missing"""
-        .formatted(String.join(" ", wanted));
+        .formatted(cases);
   }
 
   // timesyncd creates that file once it has set the clock since boot (systemd-timesyncd.service(8))
