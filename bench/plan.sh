@@ -1,5 +1,5 @@
 #!/bin/sh
-# Survey and plan of up to 1,000 nodes of 50 layers each, which answer from memory.
+# Survey and plan of 100 nodes of 50 layers each, which answer from memory.
 set -eu
 cd "$(dirname "$0")/.."
 . bench/support/common.sh
@@ -16,11 +16,11 @@ plan() {
   ./mvnw -q test-compile surefire:test -Dtest.excludedTags=none -Dtest.groups=bench > "$log" 2>&1 || { cat "$log" >&2; exit 1; }
   ./mvnw -q test-compile dependency:build-classpath -Dmdep.outputFile=target/bench.classpath -Dmdep.includeScope=test
   echo "state     nodes  file read  survey  plan  again: file read  survey  plan  processor  (ms)  answers  resident (MiB)"
-  for size in fresh:32 fresh:64 fresh:128 finished:124 finished:250 finished:500 finished:1000; do
+  for size in fresh:100 finished:100; do
     state=${size%:*}
     nodes=${size#*:}
     if "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms128m -Xmx2g \
-      -cp "target/test-classes:target/classes:$(cat target/bench.classpath)" io.cairn.cli.ThousandNodes \
+      -cp "target/test-classes:target/classes:$(cat target/bench.classpath)" io.cairn.cli.PlanBenchmark \
       "$state" "$nodes" 3 > "$log" 2>&1; then
       awk '{ read[$4] = $6; survey[$4] = $8; plan[$4] = $10; answers = $14; resident[$4] = $16; used[$4] = $18 }
         END { printf "%-8s %6d %10d %7d %5d %17d %7d %5d %10d %14d %15d\n", $1, $2, read[0], survey[0], plan[0],

@@ -140,6 +140,8 @@ public final class Cairn implements Callable<Integer>, RootCommand {
       System.out.println(Version.line());
       return;
     }
+    Thread.setDefaultUncaughtExceptionHandler(
+        new HeapExhaustion(List.of(args).contains(StatusCommand.MONITORING)));
     System.exit(run(AppContext.real(Terminal::secret), args));
   }
 
@@ -199,6 +201,9 @@ public final class Cairn implements Callable<Integer>, RootCommand {
   }
 
   private static int explain(Exception e, CommandLine command, CommandLine.ParseResult parsed) {
+    if (e.getCause() instanceof OutOfMemoryError inWorker) {
+      throw inWorker;
+    }
     if (StatusCommand.isMonitoring(command, parsed.originalArgs())) {
       return StatusCommand.unknown(
           isExpected(e) ? String.valueOf(e.getMessage()) : "This is a bug in Cairn: " + e);

@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
       "  cairn status --prometheus       metrics for Prometheus"
     })
 public final class StatusCommand implements Callable<Integer> {
-  private static final String MONITORING = "--monitoring";
+  public static final String MONITORING = "--monitoring";
 
   @Mixin private ClusterOptions cluster = new ClusterOptions();
   @Mixin private SelectionOptions part = new SelectionOptions();
