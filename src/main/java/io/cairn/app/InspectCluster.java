@@ -31,7 +31,7 @@ public record InspectCluster(Invocation invocation, SelectedNames names) {
   public Status status() {
     try (Session session = invocation.reading()) {
       Selection selection = names.in(session.cluster());
-      return Status.of(session.connection().quickSurvey(), selection);
+      return Status.of(session.connection().previewedSurvey(), selection);
     }
   }
 

@@ -38,7 +38,7 @@ public final class WatchCluster implements AutoCloseable {
 
   private final Invocation invocation;
   private String digest;
-  private Nodes nodes;
+  private volatile Nodes nodes;
   private Optional<String> fileProblem = Optional.empty();
 
   /** Parses the file; the nodes are contacted by the first survey. */
@@ -77,6 +77,11 @@ public final class WatchCluster implements AutoCloseable {
         round.time(),
         timeline(round.observed()),
         fileProblem);
+  }
+
+  /** The first results of the running survey, as sentences; any thread may ask. */
+  public String previews() {
+    return nodes.rounds().previews();
   }
 
   private Optional<ManageAlerts.Timeline> timeline(Observed observed) {
@@ -135,12 +140,14 @@ public final class WatchCluster implements AutoCloseable {
         hosts.values(),
         new SurveyRounds(
             hosts.keySet(),
-            (node, keepalive) ->
-                surveyor.survey(
-                    cluster,
-                    Objects.requireNonNull(hosts.get(node)),
-                    reporting.contains(node) ? List.of(NotifyOperations.LATEST) : List.of(),
-                    keepalive),
+            (node, keepalive, preview) ->
+                surveyor
+                    .previewing((_, line) -> preview.accept(line))
+                    .survey(
+                        cluster,
+                        Objects.requireNonNull(hosts.get(node)),
+                        reporting.contains(node) ? List.of(NotifyOperations.LATEST) : List.of(),
+                        keepalive),
             Clock.systemUTC()));
   }
 

@@ -290,6 +290,7 @@ public enum Code implements MessageCode {
   NODE_UNTESTED("NODE-18", "Untested system"),
   NODE_PROBE_UNANSWERED("NODE-19", "Probe did not answer"),
   NODE_VERSIONS_DIFFER("NODE-20", "Different versions of a cluster package"),
+  NODE_SLOW("NODE-21", "Node is slow"),
 
   NOTIFY_NOT_WATCHING("NOTIFY-01", "The watcher for alerts is not running"),
   NOTIFY_UNDELIVERED("NOTIFY-02", "Alerts cannot be delivered"),

@@ -66,6 +66,9 @@ public final class ClusterConnection {
     /** A node is still booting; the survey waits until these units have started. */
     default void awaitsBoot(NodeName node, List<String> units) {}
 
+    /** A node has sent the first results of its survey; the line replaces its earlier ones. */
+    default void previews(NodeName node, String line) {}
+
     /** All nodes have answered or timed out. */
     default void answered() {}
 
@@ -101,6 +104,12 @@ public final class ClusterConnection {
   /** A fresh survey that gives up early on blocked probes: for status and emergency commands. */
   public Context quickSurvey() {
     return survey(Set.of(), Deadlines.SHORT, this::booted);
+  }
+
+  /** Like {@link #quickSurvey}, with previews: for display only. */
+  public Context previewedSurvey() {
+    return survey(
+        Set.of(), Deadlines.SHORT, surveyor -> booted(surveyor.previewing(watcher::previews)));
   }
 
   /** A fresh survey, as a context in which nothing may be destroyed. */

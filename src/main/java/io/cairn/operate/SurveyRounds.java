@@ -3,6 +3,7 @@ package io.cairn.operate;
 import io.cairn.engine.fact.Observed;
 import io.cairn.engine.fact.Observed.NodeSurvey;
 import io.cairn.graph.NodeName;
+import io.cairn.survey.Surveyor;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -11,11 +12,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Repeated surveys for a display, which wait for a slow node but not for a dead one. Keepalives
@@ -26,8 +30,8 @@ import java.util.concurrent.TimeoutException;
  * failover.
  */
 public final class SurveyRounds {
-  /** The longest round: twice the 30 s that a survey can take on an emulated node under load. */
-  public static final Duration LONGEST = Duration.ofSeconds(60);
+  /** The longest round. */
+  public static final Duration LONGEST = Surveyor.SLOW;
 
   /**
    * The wait for a node that has fallen silent. ssh(1) needs 30 s to notice a dead node, and a
@@ -53,8 +57,8 @@ public final class SurveyRounds {
   /** The survey of one node, however long it takes. */
   @FunctionalInterface
   public interface Survey {
-    /** Runs the keepalive whenever the node sends something. */
-    NodeSurvey of(NodeName node, Runnable keepalive);
+    /** Runs the keepalive whenever the node sends something; see {@link Surveyor#previewing}. */
+    NodeSurvey of(NodeName node, Runnable keepalive, Consumer<String> preview);
   }
 
   /**
@@ -66,6 +70,8 @@ public final class SurveyRounds {
 
   private record Answer(NodeSurvey survey, Duration took) {}
 
+  private record Preview(String line, Instant asked) {}
+
   /** Runs one round, for at most {@link #LONGEST}. */
   public Round next() throws InterruptedException {
     Instant start = clock.instant();
@@ -75,7 +81,19 @@ public final class SurveyRounds {
     }
     SequencedMap<NodeName, NodeSurvey> nodes = new LinkedHashMap<>();
     tracks.forEach(track -> nodes.put(track.node, track.result()));
-    return new Round(new Observed(nodes), start);
+    Set<NodeName> slow =
+        tracks.stream()
+            .filter(track -> track.isSlow)
+            .map(track -> track.node)
+            .collect(Collectors.toSet());
+    return new Round(new Observed(nodes, slow), start);
+  }
+
+  /** A sentence for each node that has sent a preview; any thread may ask. */
+  public String previews() {
+    return tracks.stream()
+        .flatMap(track -> track.preview().map(text -> track.node + ", " + text + ".").stream())
+        .collect(Collectors.joining(" "));
   }
 
   /** The surveys of one node, of which at most one runs at a time. */
@@ -83,6 +101,13 @@ public final class SurveyRounds {
     private final NodeName node;
     private Optional<Future<Answer>> pending = Optional.empty();
     private volatile Instant heard = Instant.EPOCH;
+    private volatile boolean hasKeepalive;
+    private volatile Optional<Preview> preview = Optional.empty();
+    private boolean isSlow;
+
+    /** Whether the last survey failed on a node that runs; its keepalives are then no news. */
+    private boolean isBlocked;
+
     private Duration tolerated = FIRST_SILENCE;
     private boolean isAskedInThisRound;
 
@@ -102,10 +127,15 @@ public final class SurveyRounds {
       isAskedInThisRound = pending.isEmpty();
       if (isAskedInThisRound) {
         heard = start;
+        hasKeepalive = false;
         FutureTask<Answer> task =
             new FutureTask<>(
                 () -> {
-                  NodeSurvey result = survey.of(node, () -> heard = clock.instant());
+                  NodeSurvey result =
+                      survey.of(
+                          node,
+                          this::keepalive,
+                          line -> preview = Optional.of(new Preview(line, start)));
                   return new Answer(result, Duration.between(start, clock.instant()));
                 });
         pending = Optional.of(task);
@@ -113,12 +143,26 @@ public final class SurveyRounds {
       }
     }
 
+    private void keepalive() {
+      heard = clock.instant();
+      hasKeepalive = true;
+    }
+
+    /** The age counts from the request, like that of a round. */
+    Optional<String> preview() {
+      return preview.map(
+          last ->
+              Duration.between(last.asked(), clock.instant()).toSeconds()
+                  + " s ago: "
+                  + last.line());
+    }
+
     void await(Instant end) throws InterruptedException {
       Future<Answer> running = pending.orElseThrow();
       while (isAwaited && !running.isDone()) {
         Instant now = clock.instant();
         if (now.isAfter(heard.plus(tolerated))) {
-          giveUp("no answer within " + tolerated.toSeconds() + " s");
+          giveUpAsSilent();
         } else if (now.isAfter(end)) {
           giveUpAsTooSlow();
         } else {
@@ -132,9 +176,20 @@ public final class SurveyRounds {
     }
 
     NodeSurvey result() {
-      return collect()
-          .filter(_ -> isAskedInThisRound)
-          .orElseGet(() -> new NodeSurvey.Unreachable(reason));
+      Optional<NodeSurvey> answer = collect().filter(_ -> isAskedInThisRound);
+      if (answer.isPresent()) {
+        isSlow = false;
+        return answer.get();
+      }
+      // a node that is not waited for may have died, or come back
+      boolean isSilent = clock.instant().isAfter(heard.plus(tolerated));
+      if (isSlow && isSilent && pending.isPresent()) {
+        giveUpAsSilent();
+      } else if (!isSlow && !isBlocked && hasKeepalive && !isSilent && pending.isPresent()) {
+        giveUpAsSlow("it answers again, but its survey has not ended yet");
+      }
+      return new NodeSurvey.Unreachable(
+          reason + preview().filter(_ -> isSlow).map(text -> "; " + text).orElse(""));
     }
 
     /** The node's answer, if its survey has ended, and succeeded in time. */
@@ -149,6 +204,7 @@ public final class SurveyRounds {
             "This is a bug in Cairn: a survey failed", done.exceptionNow());
       }
       Answer answer = done.resultNow();
+      isBlocked = answer.survey() instanceof NodeSurvey.Unreachable failure && failure.isAlive();
       if (answer.survey() instanceof NodeSurvey.Unreachable(var why)) {
         giveUp(why);
       } else if (answer.took().compareTo(LONGEST) > 0) {
@@ -161,12 +217,24 @@ public final class SurveyRounds {
       return isAwaited ? Optional.of(answer.survey()) : Optional.empty();
     }
 
+    private void giveUpAsSilent() {
+      giveUp("no answer within " + tolerated.toSeconds() + " s");
+    }
+
     private void giveUpAsTooSlow() {
-      giveUp("its survey takes more than " + LONGEST.toSeconds() + " s");
+      giveUpAsSlow("its survey takes more than " + LONGEST.toSeconds() + " s");
+    }
+
+    private void giveUpAsSlow(String why) {
+      isAwaited = false;
+      isSlow = true;
+      reason = why;
     }
 
     private void giveUp(String why) {
       isAwaited = false;
+      isSlow = false;
+      preview = Optional.empty();
       reason = why;
     }
   }

@@ -5,11 +5,13 @@ import io.cairn.engine.systemd.UnitStates;
 import io.cairn.shell.Reply;
 import io.cairn.shell.Shell;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * All probes of a node as one script, and the reading of its framed answer. supervisor.sh runs them
@@ -17,6 +19,9 @@ import java.util.TreeMap;
  * added to that.
  */
 final class SurveyScript {
+  /** The prefix of a line of progress with a {@link Probe#preview}. */
+  static final String PREVIEW = "preview ";
+
   // a control character that no tool prints, so no output can end a frame early
   private static final String MARK = "\u0002";
 
@@ -52,16 +57,21 @@ final class SurveyScript {
    * @param boot the script that waits for the boot to finish before the probes; may be empty
    */
   String text(String boot) {
+    return text(boot, List.of());
+  }
+
+  private String text(String boot, List<Integer> previewed) {
     Jobs jobs = new Jobs();
     if (!boot.isEmpty()) {
       jobs.add("boot", boot, "run_job boot boot");
     }
+    previewed.forEach(i -> jobs.addPreviewed(i, probes.get(i)));
     StringBuilder files = new StringBuilder();
     for (int i = 0; i < probes.size(); i++) {
       Probe probe = probes.get(i);
       if (probe.onlyFile().isPresent()) {
         files.append(file(i, probe.onlyFile().get()));
-      } else {
+      } else if (!previewed.contains(i)) {
         jobs.add(i, probe, probe.script(), "");
       }
     }
@@ -93,11 +103,28 @@ final class SurveyScript {
             jobs.ids);
   }
 
+  /** The script with the previews first, and among them those that need not wait for a service. */
+  String textWithPreviews(String boot) {
+    return text(
+        boot,
+        IntStream.range(0, probes.size())
+            .boxed()
+            .filter(i -> probes.get(i).preview().isPresent())
+            .sorted(Comparator.comparing(i -> !probes.get(i).units().isEmpty()))
+            .toList());
+  }
+
   /** The jobs in the order in which they start, and in which their frames are printed. */
   private static final class Jobs {
     private final StringBuilder functions = new StringBuilder();
     private final StringBuilder calls = new StringBuilder();
     private final StringBuilder ids = new StringBuilder();
+
+    void addPreviewed(int id, Probe probe) {
+      add(id, probe, probe.script(), "");
+      functions.append("preview_" + id + "() {\n" + probe.preview().orElseThrow() + "\n}\n");
+      calls.append("run_preview " + id + "\n");
+    }
 
     void add(int id, Probe probe, String script, String unless) {
       // the key recognizes the same job in a later survey

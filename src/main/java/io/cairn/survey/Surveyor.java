@@ -12,6 +12,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.NodeName;
 import io.cairn.host.Host;
 import io.cairn.host.ScriptOutcome;
+import io.cairn.shell.Printable;
 import io.cairn.shell.Reply;
 import java.time.Clock;
 import java.time.Duration;
@@ -21,6 +22,10 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -32,6 +37,9 @@ import java.util.function.Function;
 
 /** The surveyor, which probes all nodes in parallel and parses their replies. */
 public final class Surveyor {
+  /** The limit for a node that is not slow: twice the 30 s of an emulated node under load. */
+  public static final Duration SLOW = Duration.ofSeconds(60);
+
   // after this timeout, a node whose boot hangs is surveyed in its current state
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
@@ -41,6 +49,7 @@ public final class Surveyor {
   private final Engines engines;
   private final Clock clock;
   private final Deadlines deadlines;
+  private final Optional<BiConsumer<NodeName, String>> previews;
 
   /** A surveyor with the long deadlines. */
   public Surveyor(Engines engines, Clock clock) {
@@ -48,9 +57,28 @@ public final class Surveyor {
   }
 
   public Surveyor(Engines engines, Clock clock, Deadlines deadlines) {
+    this(engines, clock, deadlines, Optional.empty());
+  }
+
+  private Surveyor(
+      Engines engines,
+      Clock clock,
+      Deadlines deadlines,
+      Optional<BiConsumer<NodeName, String>> previews) {
     this.deadlines = deadlines;
     this.engines = engines;
     this.clock = clock;
+    this.previews = previews;
+  }
+
+  /**
+   * A surveyor for a display, which asks for roles, quorum and the services' answers first. For a
+   * plan these would be older than they need to be.
+   *
+   * @param listener receives all that a node has previewed so far, as one line
+   */
+  public Surveyor previewing(BiConsumer<NodeName, String> listener) {
+    return new Surveyor(engines, clock, deadlines, Optional.of(listener));
   }
 
   /** Surveys all nodes; one that does not answer is recorded as unreachable, with the reason. */
@@ -109,22 +137,26 @@ public final class Surveyor {
       String before,
       Function<NodeName, Consumer<String>> progress) {
     Map<NodeName, FutureTask<NodeSurvey>> answers = new LinkedHashMap<>();
+    Set<NodeName> slow = ConcurrentHashMap.newKeySet();
+    Instant late = clock.instant().plus(SLOW);
     for (Host host : hosts) {
+      NodeName node = host.node();
       FutureTask<NodeSurvey> answer =
           new FutureTask<>(
-              () ->
-                  ask(
-                      cluster,
-                      host,
-                      probes(cluster, host.node()),
-                      before,
-                      progress.apply(host.node())));
-      answers.put(host.node(), answer);
+              () -> {
+                NodeSurvey survey =
+                    ask(cluster, host, probes(cluster, node), before, progress.apply(node));
+                if (survey instanceof NodeSurvey.Answered && clock.instant().isAfter(late)) {
+                  slow.add(node);
+                }
+                return survey;
+              });
+      answers.put(node, answer);
       host.threads().start(answer);
     }
     var observed = new LinkedHashMap<NodeName, NodeSurvey>();
     answers.forEach((node, answer) -> observed.put(node, join(answer)));
-    return new Observed(observed);
+    return new Observed(observed, slow);
   }
 
   private static NodeSurvey join(Future<NodeSurvey> answer) {
@@ -141,17 +173,21 @@ public final class Surveyor {
   private NodeSurvey ask(
       Cluster cluster, Host host, List<Probe> probes, String before, Consumer<String> progress) {
     SurveyScript script = new SurveyScript(probes, deadlines);
+    StringJoiner previewed = new StringJoiner(", ");
     Instant asked = clock.instant();
     // the node reports its time while the script runs: the arrival of that line is a better
     // reference than the script's start, which a login or other probes may have delayed
     AtomicReference<Instant> told = new AtomicReference<>();
     ScriptOutcome outcome =
         host.query(
-            script.text(before),
+            previews.isPresent() ? script.textWithPreviews(before) : script.text(before),
             SILENCE,
             line -> {
               if (line.startsWith("clock ")) {
                 told.set(clock.instant());
+              } else if (line.startsWith(SurveyScript.PREVIEW)) {
+                previewed.add(Printable.line(line.substring(SurveyScript.PREVIEW.length())));
+                previews.ifPresent(listener -> listener.accept(host.node(), previewed.toString()));
               }
               progress.accept(line);
             });

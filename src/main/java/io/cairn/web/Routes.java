@@ -128,8 +128,6 @@ final class Routes {
                     .with("Cairn-Now", latest.now().toEpochMilli())
                     .with("Cairn-Lifetime", latest.lifetime().toMillis()))
         .orElseGet(
-            () ->
-                HttpAnswer.error(
-                    HttpStatus.SERVICE_UNAVAILABLE_503, "The first survey is running."));
+            () -> HttpAnswer.error(HttpStatus.SERVICE_UNAVAILABLE_503, latest.placeholder()));
   }
 }

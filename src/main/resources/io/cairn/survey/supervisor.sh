@@ -6,7 +6,7 @@
 # One worker runs the jobs in order. Only while every worker is blocked are more started, which take
 # the remaining jobs: blocked jobs use up their deadlines side by side.
 #
-# SurveyScript.java adds the functions job_ID and all_jobs, and calls supervise. Files in $D:
+# SurveyScript.java adds the functions job_ID, preview_ID and all_jobs, and calls supervise. Files in $D:
 #   ID.out ID.exit ID.err   the job's frame; whoever creates ID.out runs the job
 #   ID.why                  a frame that says why the job has no answer
 #   worker.N                the job that worker N runs: ID KEY
@@ -52,7 +52,12 @@ run_job() { # ID KEY [units] [devices]: what the job needs
   case "$*" in *units*) [ -n "$units_listed" ] || { list_units; units_listed=yes; } ;; esac
   "job_$1" >> "$D/$1.out" 2> "$D/$1.err"
   printf '\002|%s\n' $? > "$D/$1.exit"
+  ended_job=$1
 }
+
+# Only the worker that has run the job summarizes its output, which follows the frame's first line.
+run_preview() { [ "${ended_job:-}" != "$1" ] || { read -r _; "preview_$1"; } < "$D/$1.out"; }
+preview() { progress "preview $*"; }
 
 # Nothing is signalled to the supervisor: its process ID may be reused by the time a worker wakes up.
 start_worker() {

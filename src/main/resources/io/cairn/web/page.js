@@ -75,7 +75,7 @@ document.addEventListener('htmx:afterRequest', ({ detail: { xhr } }) => {
     document.querySelectorAll('.diagram svg').forEach((svg) => { svg.style.minWidth = `${0.75 * svg.getAttribute('width')}px`; });
     expanded.forEach((id) => element(id)?.setAttribute('open', ''));
   } else {
-    failure = xhr.responseText.trim().slice(0, 200) || 'There is no connection to cairn serve.';
+    failure = xhr.responseText.trim().slice(0, 1000) || 'There is no connection to cairn serve.';
   }
   showAge();
 });

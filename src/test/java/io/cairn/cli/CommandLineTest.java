@@ -168,6 +168,12 @@ class CommandLineTest {
         .isEqualTo(new Said(0, "CAIRN OK - erp: healthy\n", ""));
     Files.createFile(desk.node("node2").resolve("dead"));
     assertThat(desk.cairn("status", "--monitoring"))
+        .isEqualTo(
+            new Said(
+                3,
+                "CAIRN UNKNOWN - erp: unknown: no node is known to run web; node2 does not answer\n",
+                ""));
+    assertThat(desk.cairn("status", "--monitoring", "--target", "mysql"))
         .isEqualTo(new Said(1, "CAIRN WARNING - erp: degraded: node2 does not answer\n", ""));
   }
 

@@ -3,6 +3,7 @@ package io.cairn.operate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cli.PlanCasesTest;
+import io.cairn.engine.fact.Observed;
 import io.cairn.engine.fact.Observed.NodeSurvey;
 import io.cairn.graph.NodeName;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -43,15 +45,20 @@ class SurveyRoundsTest {
             .getValue();
   }
 
-  private record Request(Thread thread, Runnable keepalive, BlockingQueue<NodeSurvey> reply) {
+  private record Request(
+      Thread thread,
+      Runnable keepalive,
+      Consumer<String> preview,
+      BlockingQueue<NodeSurvey> reply) {
     void answer(NodeSurvey survey) throws InterruptedException {
       reply.add(survey);
       thread.join();
     }
   }
 
-  private NodeSurvey survey(NodeName node, Runnable keepalive) {
-    Request request = new Request(Thread.currentThread(), keepalive, new LinkedBlockingQueue<>());
+  private NodeSurvey survey(NodeName node, Runnable keepalive, Consumer<String> preview) {
+    Request request =
+        new Request(Thread.currentThread(), keepalive, preview, new LinkedBlockingQueue<>());
     (node.equals(NODE1) ? toNode1 : toNode2).add(request);
     try {
       return request.reply().take();
@@ -142,12 +149,49 @@ class SurveyRoundsTest {
   }
 
   @Test
-  void aNodeThatIsTooSlowStaysUnreachableAndDelaysOneRound() throws Exception {
+  void aNodeThatIsTooSlowHasNoFactsAndDelaysOneRound() throws Exception {
     Map<NodeName, String> tooSlow = Map.of(NODE2, "its survey takes more than 60 s");
     var round = start();
     Request request = workFor(61);
     assertThat(unreachable(round)).isEqualTo(tooSlow);
     request.answer(answer);
     assertThat(unreachable(start())).isEqualTo(tooSlow);
+  }
+
+  @Test
+  void aSlowNodeShowsItsPreviewUntilItFallsSilent() throws Exception {
+    var round = start();
+    Request request = workFor(61);
+    assertThat(round.call().observed().slow()).containsExactly(NODE2);
+    request.preview().accept("quorum");
+    assertThat(rounds.previews()).isEqualTo("node2, 61 s ago: quorum.");
+    assertThat(unreachable(start()))
+        .containsValue("its survey takes more than 60 s; 61 s ago: quorum");
+    seconds.addAndGet(21);
+    Observed later = start().call().observed();
+    assertThat(later.slow()).isEmpty();
+    assertThat(later.unreachable()).containsValue("no answer within 20 s");
+  }
+
+  @Test
+  void aNodeThatIsBackIsSlowUntilItsSurveyHasEnded() throws Exception {
+    var round = start();
+    toNode2.take().answer(new NodeSurvey.Unreachable("No route to host"));
+    assertThat(round.call().observed().slow()).isEmpty();
+    assertThat(start().call().observed().slow()).isEmpty();
+    Request request = workFor(20);
+    assertThat(start().call().observed().slow()).containsExactly(NODE2);
+    request.answer(answer);
+    assertThat(roundOf(1).observed().slow()).isEmpty();
+  }
+
+  @Test
+  void aBlockedNodeKeepsItsReasonDespiteItsKeepalives() throws Exception {
+    var round = start();
+    workFor(10).answer(new NodeSurvey.Unreachable(Observed.BLOCKED));
+    assertThat(unreachable(round)).containsValue(Observed.BLOCKED);
+    assertThat(unreachable(start())).containsValue(Observed.BLOCKED);
+    workFor(5);
+    assertThat(unreachable(start())).containsValue(Observed.BLOCKED);
   }
 }

@@ -84,6 +84,18 @@ final class SurveyScriptTest {
   }
 
   @Test
+  void sendsAPreviewBeforeTheOtherProbesHaveEnded() throws IOException {
+    prelude = "progress() { echo \"$*\" >> %s; }".formatted(ticks());
+    Map<String, Reply> replies =
+        ask(
+            new Probe("late", "until grep preview " + ticks() + "; do :; done"),
+            echo("early").withPreview("read -r word; preview \"$word\""));
+    assertThat(replies)
+        .containsEntry("late", new Reply(0, "preview early\n", ""))
+        .containsEntry("early", new Reply(0, "early\n", ""));
+  }
+
+  @Test
   void abandonsAProbeThatIsStopped() throws Exception {
     Answers answers = survey(new Probe("stopped", "sh -c 'kill -STOP $$'"), echo("after"));
 
@@ -288,7 +300,8 @@ final class SurveyScriptTest {
     Path file =
         Files.writeString(
             directory.resolve("script"),
-            "progress() { echo >> %s; }\n%s\n%s".formatted(ticks(), prelude, script.text(boot)));
+            "progress() { echo >> %s; }\n%s\n%s"
+                .formatted(ticks(), prelude, script.textWithPreviews(boot)));
     Process shell = new ProcessBuilder("sh", "-c", "sh \"$0\" 3>&1 | cat", file.toString()).start();
     String said = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(shell.getErrorStream()).isEmpty();

@@ -31,7 +31,11 @@ public final class Served implements AutoCloseable {
   final AccessToken token = AccessToken.random();
   private final AtomicReference<Instant> now = new AtomicReference<>(START);
   private final LatestSurvey latest =
-      new LatestSurvey(Duration.ofSeconds(5), false, () -> Objects.requireNonNull(now.get()));
+      new LatestSurvey(
+          Duration.ofSeconds(5),
+          false,
+          () -> Objects.requireNonNull(now.get()),
+          () -> "node1, 2 s ago: quorum.");
   private final List<RuntimeException> bugs = new CopyOnWriteArrayList<>();
   final WebServer server;
   private DrillReportFiles.Listing drills = NO_DRILLS;

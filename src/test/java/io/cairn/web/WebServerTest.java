@@ -161,6 +161,13 @@ class WebServerTest {
   }
 
   @Test
+  void showsThePreviewsUntilTheFirstSurveyHasEnded() throws IOException {
+    assertThat(get("/live"))
+        .startsWith("HTTP/1.1 503")
+        .contains("running. node1, 2 s ago: quorum.");
+  }
+
+  @Test
   void sendsOnlyTheRegionsThatTheViewerLacks() throws IOException {
     served.show("automatic/witness");
     String have =

@@ -116,7 +116,8 @@ public final class ServeCommand implements Callable<Integer> {
       AccessToken token = token(tokenFile);
       Optional<AccessToken> changeToken = changeToken(token);
       LatestSurvey latest =
-          new LatestSurvey(Duration.ofSeconds(interval), invocation.isLab(), Clock.systemUTC());
+          new LatestSurvey(
+              Duration.ofSeconds(interval), invocation.isLab(), Clock.systemUTC(), watch::previews);
       Optional<ChangeRoutes> changes = changeToken.map(it -> new ChangeRoutes(it, runner));
       try (WebServer server =
           new WebServer(address, token, latest, changes, ServeCommand::reportBug)) {

@@ -3,6 +3,7 @@ package io.cairn.cli.terminal;
 import io.cairn.app.port.Pausable;
 import io.cairn.engine.step.Action;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.NodeName;
 import io.cairn.plan.Plan;
 import io.cairn.run.RunEvent;
 import io.cairn.run.StepResult;
@@ -11,7 +12,9 @@ import io.cairn.view.plan.Progress;
 import io.cairn.view.plan.ProgressText;
 import io.cairn.view.terminal.Screen;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Progress on standard error: on a terminal, a live area that is redrawn every second below the
@@ -21,6 +24,7 @@ final class ProgressDisplay implements AutoCloseable, Pausable {
   private final Screen screen;
   private final boolean verbose;
   private final boolean redraws;
+  private final Map<NodeName, String> previews = new TreeMap<>();
   private Optional<Ticker> ticker = Optional.empty();
   private Progress progress = Progress.of(Plan.EMPTY);
   private String asked = "";
@@ -57,7 +61,13 @@ final class ProgressDisplay implements AutoCloseable, Pausable {
   /** Shows in the live area that a survey of these nodes is running. */
   synchronized void asks(String what) {
     asked = what;
+    previews.clear();
     begun = System.nanoTime();
+    draw("");
+  }
+
+  synchronized void previews(NodeName node, String line) {
+    previews.put(node, line);
     draw("");
   }
 
@@ -123,7 +133,8 @@ final class ProgressDisplay implements AutoCloseable, Pausable {
 
   private String liveArea() {
     if (!asked.isEmpty()) {
-      return ProgressText.asking(asked, elapsed(), screen);
+      return ProgressText.previews(previews, screen)
+          + ProgressText.asking(asked, elapsed(), screen);
     }
     return progress.running().isEmpty() ? "" : ProgressText.panel(progress, elapsed(), screen);
   }

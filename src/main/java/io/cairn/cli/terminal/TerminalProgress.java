@@ -41,6 +41,11 @@ record TerminalProgress(Journal journal, ProgressDisplay display, Interruption i
   }
 
   @Override
+  public void previews(NodeName node, String line) {
+    display.previews(node, line);
+  }
+
+  @Override
   public void answered() {
     display.answered();
   }

@@ -73,7 +73,9 @@ record ExportFacts(
             .text();
     return Stream.concat(
             new ExportFiles(server).paths().stream().map(Probe::file),
-            Stream.of(new Probe(probeName(server), script, List.of(server.unit()))))
+            Stream.of(
+                new Probe(probeName(server), script, List.of(server.unit()))
+                    .withPreview(ReadyState.preview(server.unit(), server.unit()))))
         .toList();
   }
 

@@ -6,10 +6,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** One survey of the whole cluster: a snapshot, never changed. */
-public record Observed(SequencedMap<NodeName, NodeSurvey> nodes) {
+/**
+ * One survey of the whole cluster: a snapshot, never changed.
+ *
+ * @param slow the nodes that worked on the survey, but were late; they have no facts unless they
+ *     were waited for
+ */
+public record Observed(SequencedMap<NodeName, NodeSurvey> nodes, Set<NodeName> slow) {
   /** Part of the reason for a node on which Cairn is not root, and so cannot see all state. */
   public static final String NO_ROOT = "Cairn needs root there";
 
@@ -24,6 +30,12 @@ public record Observed(SequencedMap<NodeName, NodeSurvey> nodes) {
 
   public Observed {
     nodes = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(nodes));
+    slow = Set.copyOf(slow);
+  }
+
+  /** A survey without a slow node. */
+  public Observed(SequencedMap<NodeName, NodeSurvey> nodes) {
+    this(nodes, Set.of());
   }
 
   /** The outcome of surveying one node. */
@@ -32,7 +44,12 @@ public record Observed(SequencedMap<NodeName, NodeSurvey> nodes) {
     record Answered(NodeFacts facts) implements NodeSurvey {}
 
     /** A node that did not answer, with the reason; its state is unknown. */
-    record Unreachable(String why) implements NodeSurvey {}
+    record Unreachable(String why) implements NodeSurvey {
+      /** Whether the reason shows that the node is up. */
+      public boolean isAlive() {
+        return Stream.of(NO_ROOT, NO_PASSWORD, BUSY, BLOCKED).anyMatch(why::contains);
+      }
+    }
   }
 
   /** The node's facts, where it answered. */
@@ -46,8 +63,7 @@ public record Observed(SequencedMap<NodeName, NodeSurvey> nodes) {
   public boolean isAlive(NodeName node) {
     return switch (nodes.get(node)) {
       case NodeSurvey.Answered _ -> true;
-      case NodeSurvey.Unreachable(var why) ->
-          Stream.of(NO_ROOT, NO_PASSWORD, BUSY, BLOCKED).anyMatch(why::contains);
+      case NodeSurvey.Unreachable failure -> slow.contains(node) || failure.isAlive();
       case null -> false;
     };
   }

@@ -19,13 +19,15 @@ import java.util.Optional;
  * @param scansDevices whether it reads every block device, so that it is not run while DRBD has
  *     suspended I/O
  * @param fallback a script that gives a part of the answer when {@code script} is blocked
+ * @param preview see {@link #withPreview}
  */
 public record Probe(
     String name,
     String script,
     List<String> units,
     boolean scansDevices,
-    Optional<String> fallback) {
+    Optional<String> fallback,
+    Optional<String> preview) {
   /** The name prefix of probes that read a file. */
   static final String FILE = "file:";
 
@@ -35,17 +37,27 @@ public record Probe(
 
   /** A probe without a fallback that is always run. */
   public Probe(String name, String script, List<String> units) {
-    this(name, script, units, false, Optional.empty());
+    this(name, script, units, false, Optional.empty(), Optional.empty());
   }
 
   /** The same probe, marked as one that reads every block device. */
   public Probe scanningDevices() {
-    return new Probe(name, script, units, true, fallback);
+    return new Probe(name, script, units, true, fallback, preview);
   }
 
   /** The same probe with a script that avoids whatever may block it. */
   public Probe withFallback(String partial) {
-    return new Probe(name, script, units, scansDevices, Optional.of(partial));
+    return new Probe(name, script, units, scansDevices, Optional.of(partial), preview);
+  }
+
+  /**
+   * The same probe, with a part of its answer that is shown before the survey has ended. No verdict
+   * rests on a preview.
+   *
+   * @param summary shell of builtins that reads the probe's output, and calls {@code preview TEXT}
+   */
+  public Probe withPreview(String summary) {
+    return new Probe(name, script, units, scansDevices, fallback, Optional.of(summary));
   }
 
   /** A probe that needs no unit's state. */

@@ -30,7 +30,8 @@ final class LxcProbes {
       probes.add(Probe.file(place.started()));
       probes.add(
           new Probe(
-              container(layer.name()), script(layer, place), List.of(ContainerUnit.name(layer))));
+                  container(layer.name()), script(layer, place), List.of(ContainerUnit.name(layer)))
+              .withPreview(ReadyState.preview(layer.name().text(), ContainerUnit.name(layer))));
       if (!layer.contents().isEmpty()) {
         probes.add(ContentFacts.probe(layer));
       }

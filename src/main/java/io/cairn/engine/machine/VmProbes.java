@@ -57,7 +57,9 @@ final class VmProbes {
       probes.add(Probe.file(paths.started()));
       new CloudInitSeed(layer, cluster).files().forEach(file -> probes.add(file.probe()));
       probes.add(paths.begun().probe());
-      probes.add(new Probe(machine(layer), script(layer, hypervisor, unit), List.of(unit)));
+      probes.add(
+          new Probe(machine(layer), script(layer, hypervisor, unit), List.of(unit))
+              .withPreview(ReadyState.preview(layer.name().text(), unit)));
       if (cluster.lowerLayers(layer).getFirst() instanceof Layer.FileSystem below) {
         probes.add(new Probe(file(layer), FileDisk.probe(layer, below)));
       }

@@ -38,7 +38,21 @@ final class AccessRules {
                         silent.keySet().stream().filter(n -> why.equals(silent.get(n))).toList(),
                         why)
                     : unreachable(context.cluster(), node, why)));
+    findings.replaceAll(
+        (node, finding) ->
+            context.observed().slow().contains(node)
+                ? slow(node, silent.getOrDefault(node, ""))
+                : finding);
     return findings;
+  }
+
+  private static Finding slow(NodeName node, String why) {
+    return Finding.error(Code.NODE_SLOW)
+        .at(Location.of(node))
+        .saw(why, "a complete survey")
+        .because(
+            "The node accepts logins, but is booting or overloaded. Its state is unknown until a survey ends in time.",
+            "'cairn status' waits longer than the web page. If this lasts, look at the node's load.");
   }
 
   /**

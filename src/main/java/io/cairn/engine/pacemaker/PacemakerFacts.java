@@ -31,6 +31,21 @@ record PacemakerFacts(
   /** The prefix of the line that names the node's watchdog. */
   private static final String WATCHDOG = "watchdog ";
 
+  // Pacemaker's xml/api/crm_mon-*.rng: current_dc has with_quorum only if a DC is present
+  private static final String QUORUM =
+      """
+      summary='no answer from Pacemaker'
+      while read -r element attributes; do
+        [ "$element" = '<current_dc' ] || continue
+        case $attributes in
+          *'with_quorum="true"'*) summary=quorum ;;
+          *'with_quorum="false"'*) summary='no quorum' ;;
+          *) summary='Pacemaker has no DC yet' ;;
+        esac
+        break
+      done
+      preview "$summary\"""";
+
   static List<Probe> probes() {
     return List.of(
         new Probe(
@@ -43,8 +58,9 @@ record PacemakerFacts(
             "! command -v cibadmin > /dev/null || timeout 20 cibadmin --query --scope configuration 2> /dev/null"
                 + " | sed -E '/<nvpair /{ / id=\"(cairn[-_]|hold-)/!s/ value=\"[^\"]*\"/ value=\"***\"/; }' || true"),
         new Probe(
-            STATUS,
-            "! command -v crm_mon > /dev/null || timeout 20 crm_mon --one-shot --output-as=xml 2> /dev/null || true"));
+                STATUS,
+                "! command -v crm_mon > /dev/null || timeout 20 crm_mon --one-shot --output-as=xml 2> /dev/null || true")
+            .withPreview(QUORUM));
   }
 
   static PacemakerFacts of(NodeFacts facts) {

@@ -1,5 +1,6 @@
 package io.cairn.engine.readiness;
 
+import io.cairn.shell.Shell;
 import java.util.List;
 
 /**
@@ -32,6 +33,17 @@ public record ReadyState(Kind kind, String reason) {
         }
         """
         .formatted(test, ReadinessProbe.STARTING, REASON);
+  }
+
+  /** The preview of a probe, with or without that part: the unit's state, or the test's failure. */
+  public static String preview(String name, String unit) {
+    return """
+        unit %s; summary=$active
+        while read -r line; do
+          case $line in 'silent yes') summary='does not answer' ;; 'starting yes') summary=starting ;; esac
+        done
+        preview %s "${summary:-unknown}\""""
+        .formatted(Shell.quote(unit), Shell.quote(name));
   }
 
   /** Reads the output of a probe with that part. */

@@ -24,7 +24,9 @@ final class ServiceProbes {
     List<Probe> probes = new ArrayList<>();
     for (Layer.Service layer : only(cluster.bottomUpOn(node))) {
       probes.add(Probe.file(ServiceUnit.path(layer)));
-      probes.add(new Probe(service(layer), script(layer, cluster), List.of(layer.unit())));
+      probes.add(
+          new Probe(service(layer), script(layer, cluster), List.of(layer.unit()))
+              .withPreview(ReadyState.preview(layer.name().text(), layer.unit())));
       if (!layer.files().isEmpty()) {
         probes.add(FileChanges.probe(layer));
       }

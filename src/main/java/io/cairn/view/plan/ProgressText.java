@@ -13,6 +13,7 @@ import io.cairn.view.terminal.Screen;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -22,6 +23,9 @@ import java.util.stream.Collectors;
  */
 public final class ProgressText {
   private static final int BAR = 20;
+
+  /** Lines that have scrolled off the screen cannot be erased. */
+  private static final int PREVIEW_LINES = 12;
 
   private ProgressText() {}
 
@@ -77,6 +81,17 @@ public final class ProgressText {
         line ->
             panel.append(Prose.keepStart(line, screen.width() - 1, screen.glyphs())).append('\n'));
     return panel.toString();
+  }
+
+  /** The first results of a running survey, for the live area. */
+  public static String previews(Map<NodeName, String> lines, Screen screen) {
+    return lines.entrySet().stream()
+        .flatMap(
+            line ->
+                Prose.wrapList(line.getKey() + ": " + line.getValue(), screen.width() - 1).stream())
+        .limit(PREVIEW_LINES)
+        .map(line -> Prose.keepStart(line, screen.width() - 1, screen.glyphs()) + "\n")
+        .collect(Collectors.joining());
   }
 
   /** The survey's progress, as in {@code asking node1, node2, 3 s}; empty for the first second. */

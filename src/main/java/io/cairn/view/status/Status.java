@@ -114,6 +114,11 @@ public record Status(
     return nodes().stream().noneMatch(this::answered);
   }
 
+  /** Whether the node was late with its survey; it may still have {@link #answered}. */
+  public boolean isSlow(NodeName node) {
+    return observed.slow().contains(node);
+  }
+
   boolean answered(NodeName node) {
     return observed.facts(node).isPresent();
   }

@@ -40,7 +40,7 @@ public final class StatusJson {
 
   private static JsonNode node(Status status, NodeName name) {
     ObjectNode json = Json.object().put("name", name.text());
-    json.put("reachable", status.answered(name));
+    json.put("reachable", status.answered(name)).put("slow", status.isSlow(name));
     switch (status.observed().nodes().get(name)) {
       case NodeSurvey.Answered(var facts) -> {
         json.put("system", facts.system().system())

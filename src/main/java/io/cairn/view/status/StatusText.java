@@ -116,7 +116,7 @@ public final class StatusText {
               mark(aspectHealth(node)),
               Cell.of(node.text()),
               Cell.of(facts.system().system()),
-              Cell.of(clock(facts.system())),
+              Cell.of(clock(facts.system()) + (status.isSlow(node) ? ", slow" : "")),
               new Cell(Color.FAINT, aspects));
       case NodeSurvey.Unreachable(var why) ->
           List.of(

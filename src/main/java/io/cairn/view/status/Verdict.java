@@ -66,8 +66,8 @@ public record Verdict(Health health, String text) {
   }
 
   /**
-   * The problems in order: suspended I/O, unreachable nodes, then by severity and bottom up. Mere
-   * consequences of an unreachable node are omitted.
+   * The problems in order: suspended I/O, workloads that may be down, unreachable nodes, then by
+   * severity and bottom up. Mere consequences of an unreachable node are omitted.
    */
   private static List<Cause> causes(Status status) {
     List<Cause> causes = new ArrayList<>();
@@ -84,9 +84,16 @@ public record Verdict(Health health, String text) {
                     "I/O on %s is suspended on %s (%s)"
                         .formatted(state.layer(), state.node(), Code.DRBD_IO_SUSPENDED.id())))
         .forEach(causes::add);
+    UnlocatedLayers.of(status)
+        .map(lost -> new Cause(lost.health(), lost.text()))
+        .ifPresent(causes::add);
     status.nodes().stream()
         .filter(node -> !status.answered(node))
-        .map(node -> new Cause(Health.DEGRADED, node + " does not answer"))
+        .map(
+            node ->
+                new Cause(
+                    Health.DEGRADED,
+                    node + (status.isSlow(node) ? " is slow" : " does not answer")))
         .forEach(causes::add);
     Stream.concat(
             status.shownLayers().stream().flatMap(layer -> layerCauses(status, layer)),

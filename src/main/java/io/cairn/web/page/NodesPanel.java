@@ -47,7 +47,7 @@ record NodesPanel(List<Row> nodes) {
               node.name().text(),
               node.ssh().host(),
               status.cluster().policy().witness().filter(node.name()::equals).isPresent(),
-              silence == null ? Badge.of(worst) : Badge.of(Health.FAILED, "does not answer"),
+              silence == null ? Badge.of(worst) : withoutAnswer(status, node.name()),
               silence == null ? String.valueOf(asked.toEpochMilli()) : "",
               silence == null
                   ? affected.stream()
@@ -56,5 +56,11 @@ record NodesPanel(List<Row> nodes) {
                   : List.of(Printable.text(silence))));
     }
     return new NodesPanel(rows);
+  }
+
+  private static Badge withoutAnswer(Status status, NodeName node) {
+    return status.isSlow(node)
+        ? Badge.of(Health.UNKNOWN, "slow")
+        : Badge.of(Health.FAILED, "does not answer");
   }
 }

@@ -2,6 +2,7 @@ package io.cairn.web.page;
 
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
+import io.cairn.graph.NodeName;
 import io.cairn.view.FindingText;
 import io.cairn.view.status.Differences;
 import io.cairn.view.status.LiveState;
@@ -9,6 +10,7 @@ import io.cairn.view.status.Status;
 import io.cairn.view.status.Verdict;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -58,14 +60,17 @@ record SummaryPanel(
 
   private static Tile nodes(Status status) {
     int all = status.cluster().nodes().size();
-    int silent = status.observed().unreachable().size();
+    Set<NodeName> missing = status.observed().unreachable().keySet();
+    long silent = missing.stream().filter(node -> !status.isSlow(node)).count();
+    Badge alive =
+        missing.isEmpty()
+            ? Badge.of(Health.OK, "all answer")
+            : Badge.of(Health.UNKNOWN, missing.size() + " slow");
     return new Tile(
         "nodes",
         "Nodes",
-        (all - silent) + " / " + all,
-        silent == 0
-            ? Badge.of(Health.OK, "all answer")
-            : Badge.of(Health.FAILED, silent + " unreachable"));
+        (all - missing.size()) + " / " + all,
+        silent == 0 ? alive : Badge.of(Health.FAILED, silent + " unreachable"));
   }
 
   private static Tile layers(Status status) {

@@ -98,13 +98,14 @@ class StatusTextTest {
   }
 
   @Test
-  void tellsOfASilentNodeBeforeAnythingElse() {
+  void isMoreThanDegradedWithoutAnyAnswer() {
     Status lost = ErpStatus.nodeLost();
     Status unasked =
         new Status(
             lost.cluster(), new Observed(new LinkedHashMap<>()), List.of(), List.of(), List.of());
     assertThat(Verdict.of(unasked).text())
-        .isEqualTo("erp: degraded: node1 does not answer; node2 does not answer");
+        .isEqualTo(
+            "erp: unknown: no node is known to run mysql, web; node1 does not answer; and 1 more");
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.cairn.graph.LayerName;
 import io.cairn.graph.net.InterfaceName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.shell.Reply;
+import io.cairn.shell.Script;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +21,8 @@ public record DrbdFacts(NodeFacts node) {
   public static final String PROC_PROBE = "drbd:proc";
 
   public static final Probe PROC =
-      new Probe(PROC_PROBE, "[ -e /proc/drbd ] || exit 3; cat /proc/drbd");
+      new Probe(PROC_PROBE, "[ -e /proc/drbd ] || exit 3; cat /proc/drbd")
+          .withPreview(Script.resource(DrbdFacts.class, "preview.sh").text());
   public static final String NODE_PROBE = "drbd:node";
 
   public static final String LOG_PROBE = "drbd:log";
