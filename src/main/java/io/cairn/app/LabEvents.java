@@ -29,7 +29,7 @@ record LabEvents(
   private static final String ATTACH =
       """
   for _ in $(seq 30); do
-    case $(drbdadm dstate "$resource") in Diskless/* | Failed/*) drbdadm adjust "$resource" || sleep 2 ;; *) break ;; esac
+    case $(drbdadm dstate "$resource") in Diskless/* | Failed/* | Unconfigured) drbdadm adjust "$resource" || sleep 2 ;; *) break ;; esac
   done""";
 
   /**

@@ -192,6 +192,8 @@ public final class SequenceRun implements AutoCloseable {
     }
     return powered.stream()
             .filter(node -> !sequence.awaits(done, SequenceEvent.Kind.START_DRBD, node))
+            // /proc/drbd calls a standalone secondary without a disk "Unconfigured" (drbd_proc.c)
+            .filter(node -> !sequence.awaits(done, SequenceEvent.Kind.REPAIR_DISK, node))
             .allMatch(this::isPresent)
         ? Outage.EXCUSED
         : Outage.BOOT;
