@@ -37,13 +37,16 @@ import org.junit.jupiter.params.provider.MethodSource;
  * bin/capture} records one; CONTRIBUTING.md tells how.
  */
 public class PlanCasesTest {
-  private static final Path CASES = Path.of("src/test/resources/cases/plan");
+  static final Path CASES = Path.of("src/test/resources/cases/plan");
   static final Screen SCREEN = Screen.plain(120);
   private static final Engines ENGINES = AllEngines.build();
 
   /** A shared secret of DRBD in a configuration, and not the words that stand for one. */
   private static final Pattern SECRET =
       Pattern.compile("shared-secret\\s+(\"(?!@CAIRN_SECRET:)|[^\"\\s;*]+;)");
+
+  /** A line of a file that a plan writes; {@link InstalledFilesTest} compares these. */
+  private static final Pattern FILE_CONTENT = Pattern.compile("(?m)^ +│.*\n");
 
   public static List<Path> cases() throws IOException {
     try (Stream<Path> files = Files.walk(CASES)) {
@@ -136,7 +139,9 @@ public class PlanCasesTest {
   private static String plan(Planner.Result result, Context context) {
     return result.isRefused()
         ? "no plan: an error stands in the way\n"
-        : PlanText.withCommands(result, context.cluster(), SCREEN);
+        : FILE_CONTENT
+            .matcher(PlanText.withCommands(result, context.cluster(), SCREEN))
+            .replaceAll("");
   }
 
   private static String findings(Planner.Result result) {
