@@ -71,6 +71,9 @@ public record MonitoringLine(State state, String text) {
       return State.UNKNOWN;
     }
     Health seen = Verdict.seen(status).health();
+    if (seen == Health.UNKNOWN && !status.isBeingChanged() && Verdict.isIncomplete(status)) {
+      return State.CRITICAL;
+    }
     // a running change explains a missing layer, but not a failure: it can take hours
     return status.isBeingChanged() && seen == Health.ABSENT ? State.WARNING : state(seen);
   }

@@ -57,6 +57,11 @@ public record Verdict(Health health, String text) {
     return health == Health.OK;
   }
 
+  /** Whether something is known to be missing, even if the verdict is "unknown". */
+  static boolean isIncomplete(Status status) {
+    return causes(status).stream().anyMatch(cause -> cause.health() == Health.ABSENT);
+  }
+
   static boolean isNotBuilt(Status status) {
     return !status.layers().isEmpty()
         && status.nodes().stream()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.Golden;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
+import io.cairn.engine.NodeState;
 import io.cairn.engine.fact.Observed;
 import io.cairn.view.ErpStatus;
 import io.cairn.view.LockHolderText;
@@ -95,6 +96,18 @@ class StatusTextTest {
             new Status(healthy.cluster(), healthy.observed(), known, healthy.aspects(), List.of()));
     assertThat(verdict)
         .isEqualTo(new Verdict(Health.UNKNOWN, "erp: unknown: web on node2: state unknown"));
+  }
+
+  @Test
+  void anUnknownLayerDoesNotHideAMissingOneFromMonitoring() {
+    Status healthy = ErpStatus.healthy();
+    List<LayerState> known = healthy.layers().subList(0, healthy.layers().size() - 1);
+    NodeState missing =
+        new NodeState(healthy.nodes().getFirst(), "packages", Health.ABSENT, "none", List.of());
+    Status status =
+        new Status(healthy.cluster(), healthy.observed(), known, List.of(missing), List.of());
+
+    assertThat(MonitoringLine.of(status).state()).isEqualTo(MonitoringLine.State.CRITICAL);
   }
 
   @Test
