@@ -9,7 +9,7 @@ record HeapExhaustion(boolean isMonitoring) implements Thread.UncaughtExceptionH
       "out of memory. Cairn is made for up to 100 nodes; split a larger cluster file.";
 
   @Override
-  public synchronized void uncaughtException(Thread thread, Throwable error) {
+  public void uncaughtException(Thread thread, Throwable error) {
     if (!(error instanceof OutOfMemoryError)
         || !String.valueOf(error.getMessage()).startsWith("Java heap space")) {
       error.printStackTrace(System.err);
