@@ -6,7 +6,10 @@ import io.cairn.app.session.ExportPasswords;
 import io.cairn.app.session.FenceCredentials;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
+import io.cairn.cluster.ClusterFile;
 import io.cairn.engine.Context;
+import io.cairn.engine.fact.Distribution;
+import io.cairn.engine.node.NodeNeeds;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
@@ -14,8 +17,12 @@ import io.cairn.host.SshOptions;
 import io.cairn.operate.Apply;
 import io.cairn.plan.Selection;
 import io.cairn.provider.lab.Lab;
+import io.cairn.provider.lab.NodePackages;
+import io.cairn.provider.lab.Release;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** {@code cairn lab up}: boots a VM for each node, and applies the cluster file without asking. */
 public record StartLab(Invocation invocation) {
@@ -25,12 +32,33 @@ public record StartLab(Invocation invocation) {
     }
   }
 
+  /** Boots plain servers, on which a later apply installs every package. */
   public void boot() {
     Cluster cluster = invocation.parse().cluster();
-    invocation.lab(cluster).up(cluster);
+    invocation.lab(cluster).up(cluster, Map.of());
   }
 
-  public Result apply() {
+  public Result bootAndApply() {
+    ClusterFile file = invocation.parse();
+    invocation.lab(file.cluster()).up(file.cluster(), packages(invocation.cluster(file)));
+    return apply();
+  }
+
+  private Map<NodeName, NodePackages> packages(Cluster cluster) {
+    NodeNeeds needs = new NodeNeeds(invocation.context().engines().all());
+    Distribution debian = new Distribution.Debian(Release.of(cluster.lab().system()).version());
+    Map<NodeName, NodePackages> packages = new LinkedHashMap<>();
+    for (NodeName node : cluster.nodes().keySet()) {
+      packages.put(
+          node,
+          new NodePackages(
+              List.copyOf(needs.packages(cluster, node, debian)),
+              NodeNeeds.servicePackages(cluster, node)));
+    }
+    return packages;
+  }
+
+  private Result apply() {
     try (Session session = invocation.changing("cairn lab up")) {
       Context before = session.survey();
       Apply.Outcome outcome =

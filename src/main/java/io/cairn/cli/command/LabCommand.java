@@ -61,8 +61,11 @@ public final class LabCommand {
       @Option(names = "--no-apply", description = "only boot the VMs") boolean noApply) {
     options.lab = true;
     StartLab lab = new StartLab(options.invocation());
-    lab.boot();
-    return noApply ? ExitCode.OK : ExitCode.of(lab.apply());
+    if (noApply) {
+      lab.boot();
+      return ExitCode.OK;
+    }
+    return ExitCode.of(lab.bootAndApply());
   }
 
   @Command(

@@ -22,10 +22,10 @@ import java.util.stream.Stream;
  *
  * @param engines the source of the layers' requirements
  */
-record NodeNeeds(List<Engine> engines) {
+public record NodeNeeds(List<Engine> engines) {
   static final String CHRONY = "chrony";
 
-  NodeNeeds {
+  public NodeNeeds {
     engines = List.copyOf(engines);
   }
 
@@ -61,7 +61,7 @@ record NodeNeeds(List<Engine> engines) {
   }
 
   /** The packages on that distribution, without a time service. */
-  SequencedSet<String> packages(Cluster cluster, NodeName node, Distribution distribution) {
+  public SequencedSet<String> packages(Cluster cluster, NodeName node, Distribution distribution) {
     SequencedSet<String> packages = new TreeSet<>(distribution.basicPackages());
     ofLayers(cluster, node).forEach(needs -> packages.addAll(needs.packages()));
     if (cluster.backup().isPresent() && !cluster.bottomUpOn(node).isEmpty()) {
@@ -93,5 +93,15 @@ record NodeNeeds(List<Engine> engines) {
       packages.add("nftables");
     }
     return packages;
+  }
+
+  /** The packages of the node's services, which are installed only when their storage is ready. */
+  public static List<String> servicePackages(Cluster cluster, NodeName node) {
+    return cluster.bottomUpOn(node).stream()
+        .filter(Layer.Service.class::isInstance)
+        .map(Layer.Service.class::cast)
+        .flatMap(service -> service.packages().stream())
+        .distinct()
+        .toList();
   }
 }

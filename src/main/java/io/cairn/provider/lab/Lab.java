@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -67,8 +68,10 @@ public final class Lab {
   /**
    * Brings all nodes up: creates them if the lab does not exist, and otherwise starts the stopped
    * ones. The leftovers of an interrupted {@code up} are removed first.
+   *
+   * @param packages for the nodes of a new lab
    */
-  public void up(Cluster cluster) {
+  public void up(Cluster cluster, Map<NodeName, NodePackages> packages) {
     Instant start = Instant.now();
     LabRequirements.require(places.cache(), progress);
     List<LabVmSpec> vms = LabVmSpecs.of(cluster);
@@ -80,7 +83,7 @@ public final class Lab {
         resume(vms);
       } else {
         removeAll();
-        createOrEnd(release, vms);
+        createOrEnd(release, vms, packages);
         Files.writeString(directory.description(), description);
       }
     } catch (IOException e) {
@@ -352,9 +355,11 @@ public final class Lab {
   }
 
   /** Creates the lab. A failure ends all its processes, but keeps the files for diagnosis. */
-  private void createOrEnd(Release release, List<LabVmSpec> vms) throws IOException {
+  private void createOrEnd(
+      Release release, List<LabVmSpec> vms, Map<NodeName, NodePackages> packages)
+      throws IOException {
     try (InterruptCleanup _ = InterruptCleanup.whenInterrupted(this::endInterrupted)) {
-      create(release, vms);
+      create(release, vms, packages);
     } catch (IOException | LabFailure e) {
       Processes.of(directory.path()).end();
       throw e;
@@ -366,8 +371,11 @@ public final class Lab {
     Processes.of(directory.path()).end();
   }
 
-  private void create(Release release, List<LabVmSpec> vms) throws IOException {
+  private void create(Release release, List<LabVmSpec> vms, Map<NodeName, NodePackages> packages)
+      throws IOException {
     SavedState state = state(release, vms.getFirst());
+    Map<NodeName, Path> archives =
+        new PackageCache(places.images(), state.machine().image(), progress).archives(packages);
     DiskSpace.require(
         places.state(), Size.mebibytes(NODE_SPACE * vms.size()), "keep the disks of the lab");
     Files.createDirectories(directory.nodes());
@@ -377,6 +385,9 @@ public final class Lab {
         "starting " + String.join(", ", vms.stream().map(t -> t.name().text()).toList()));
     Parallel.run(vms, vm -> new LabNode(directory, vm, state).create());
     SshFiles.write(directory, directory.nodeNames());
+    Parallel.run(
+        List.copyOf(archives.entrySet()),
+        each -> PackageCache.unpack(each.getValue(), each.getKey(), directory.sshConfig()));
   }
 
   private SavedState state(Release release, LabVmSpec vm) throws IOException {

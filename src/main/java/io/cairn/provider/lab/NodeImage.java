@@ -3,6 +3,8 @@ package io.cairn.provider.lab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A built image; see build-image.sh for its content.
@@ -38,5 +40,12 @@ record NodeImage(Release release, Path directory) {
   /** The public host key of VMs that are not configured as a particular node yet. */
   Path hostKey() {
     return directory.resolve("host-key.pub");
+  }
+
+  /** The names of the installed packages, without their architecture. */
+  Set<String> packages() throws IOException {
+    return Files.readAllLines(directory.resolve("packages.txt")).stream()
+        .map(line -> line.split("[:\t]", 2)[0])
+        .collect(Collectors.toSet());
   }
 }

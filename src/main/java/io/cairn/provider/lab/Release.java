@@ -25,12 +25,17 @@ public enum Release {
     return word;
   }
 
+  /** VERSION_ID of os-release(5). */
+  public String version() {
+    return word.substring(word.indexOf('/') + 1);
+  }
+
   String suite() {
     return suite;
   }
 
   /** The release of that name; Debian 13 by default. */
-  static Release of(Optional<String> word) {
+  public static Release of(Optional<String> word) {
     if (word.isEmpty()) {
       return DEBIAN_13;
     }

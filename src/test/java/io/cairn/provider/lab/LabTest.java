@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -82,7 +83,7 @@ final class LabTest {
   @EnumSource(Release.class)
   void standsInForTheNodesThroughPowerCutsBrokenLinksAndDisks(Release release) {
     Lab lab = lab(release);
-    lab.up(cluster(release));
+    lab.up(cluster(release), Map.of());
     isWhatTheFileSays(lab, release);
     breaksAndMendsLinks(lab);
     breaksAndMendsDisks(lab);
@@ -98,8 +99,8 @@ final class LabTest {
     Lab lab = lab(cluster);
     Lab beside = beside();
     try {
-      lab.up(cluster);
-      beside.up(besides());
+      lab.up(cluster, Map.of());
+      beside.up(besides(), Map.of());
       ask(lab, Examples.NODE1, "echo of-lab > /dev/disk/by-id/virtio-store1");
       assertThat(
               ask(beside, Examples.NODE1, "head -c 6 /dev/disk/by-id/virtio-store1 | tr -d '\\0'"))

@@ -136,7 +136,7 @@ public final class LabRequirements {
     }
   }
 
-  private static boolean isRoot() {
+  public static boolean isRoot() {
     return LocalCommand.of("id", "-u").require("determine the current user").strip().equals("0");
   }
 }
