@@ -52,11 +52,7 @@ record PacemakerFacts(
             NODE,
             Scripts.text("probe.sh"),
             List.of("corosync.service", "pacemaker.service", Qdevice.UNIT, Sbd.UNIT)),
-        // the administrator's own entries may contain passwords
-        new Probe(
-            CONFIGURATION,
-            "! command -v cibadmin > /dev/null || timeout 20 cibadmin --query --scope configuration 2> /dev/null"
-                + " | sed -E '/<nvpair /{ / id=\"(cairn[-_]|hold-)/!s/ value=\"[^\"]*\"/ value=\"***\"/; }' || true"),
+        new Probe(CONFIGURATION, Scripts.text("cib-probe.sh")),
         new Probe(
                 STATUS,
                 "! command -v crm_mon > /dev/null || timeout 20 crm_mon --one-shot --output-as=xml 2> /dev/null || true")
@@ -68,9 +64,15 @@ record PacemakerFacts(
         PacemakerFacts.class,
         node ->
             new PacemakerFacts(
-                new LinkedHashSet<>(said(node, NODE).lines().toList()),
+                words(node),
                 CibElement.parse(said(node, CONFIGURATION)),
                 CibElement.parse(said(node, STATUS))));
+  }
+
+  private static Set<String> words(NodeFacts facts) {
+    Set<String> words = new LinkedHashSet<>(said(facts, NODE).lines().toList());
+    facts.reply(CONFIGURATION).ifPresent(reply -> reply.err().lines().forEach(words::add));
+    return words;
   }
 
   private static String said(NodeFacts facts, String probe) {

@@ -1,18 +1,6 @@
 #!/bin/sh
 # Probe: the state of Corosync, Pacemaker, qdevice and SBD on a node; one fact on each line.
 # shellcheck disable=SC2154
-epoch() { sed -n '/<cib /{s/.* epoch="\([0-9]*\)".*/\1/p;q;}'; }
-# After one failed write Pacemaker stops saving the CIB (daemons/based/based_io.c, cib_diskwrite_complete). A running
-# write gets a few seconds.
-is_cib_saved() {
-  live=$(timeout 5 cibadmin --query --xpath /cib --no-children 2> /dev/null | epoch)
-  for _ in 1 2 3 4; do
-    saved=$(epoch 2> /dev/null < /var/lib/pacemaker/cib/cib.xml) || saved=0
-    [ "${saved:-0}" -lt "${live:-0}" ] || return 0
-    sleep 1
-  done
-  return 1
-}
 for service in corosync.service pacemaker.service corosync-qdevice.service sbd.service; do
   unit "$service"
   printf '%s %s\n%s %s\n' "$service" "$active" "$service" "$enabled"
@@ -23,7 +11,6 @@ for service in corosync.service pacemaker.service corosync-qdevice.service sbd.s
     corosync.service:active)
       corosync-cfgtool -s 2> /dev/null |
         awk '$1 == "addr" { here = $3 } $1 == "nodeid:" && $3 == "disconnected" { print "link-down", $2 + 0, here }' ;;
-    pacemaker.service:active) is_cib_saved || echo 'cib unsaved' ;;
     corosync-qdevice.service:active) corosync-qdevice-tool -s 2> /dev/null | sed -n 's/^State:[[:space:]]*/witness /p' ;;
     sbd.service:active) ! read -r name < /sys/class/watchdog/watchdog0/identity || echo "watchdog $name" ;;
   esac
