@@ -11,12 +11,8 @@ import io.cairn.graph.DrbdOptions;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.Manual;
-import io.cairn.graph.Node;
 import io.cairn.graph.NodeName;
-import io.cairn.graph.net.IpAddress;
 import io.cairn.plan.Plan;
-import io.cairn.shell.Reply;
-import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -24,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -263,10 +258,11 @@ public final class ManualFailover {
       String whose = dead.size() == 1 ? "it" : other.text();
       grounds.add(
           whose + " does not answer over SSH: " + context.observed().unreachable().get(other));
-      List<String> life = signsOfLife(site, context, other, to, grounds);
+      SignsOfLife signs = SignsOfLife.of(site, context.cluster().node(other), to);
+      grounds.addAll(signs.silent());
       boolean said = word.dead().contains(other);
-      if (!life.isEmpty() && !said) {
-        return new Prospect.NoProof(other, life);
+      if (!signs.alive().isEmpty() && !said) {
+        return new Prospect.NoProof(other, signs.alive());
       }
       if (said) {
         grounds.add("you say that " + whose + " is dead");
@@ -313,35 +309,5 @@ public final class ManualFailover {
     return cluster.groupOf(resource).hasSeveral()
         && !new ManualTakeover(context, to).manages(resource)
         && !word.givesUp(resource, cluster);
-  }
-
-  /**
-   * The signs of life that the survivor gets from the other node. Failed probes are added to the
-   * grounds.
-   */
-  private static List<String> signsOfLife(
-      ClusterConnection site,
-      Context context,
-      NodeName other,
-      NodeName survivor,
-      List<String> grounds) {
-    Node node = context.cluster().node(other);
-    Set<String> addresses = new TreeSet<>();
-    node.ssh().address().map(IpAddress::toString).ifPresent(addresses::add);
-    node.address().map(IpAddress::toString).ifPresent(addresses::add);
-    List<String> life = new ArrayList<>();
-    for (String address : addresses) {
-      String ping = "ping -q -c 3 -W 2 " + Shell.quote(address) + " > /dev/null 2>&1";
-      Optional<Reply> reply = site.ask(survivor, ping);
-      if (reply.filter(r -> r.exit() == 1).isPresent()) {
-        grounds.add(survivor + " gets no ping reply from " + address);
-      } else {
-        life.add(
-            reply.filter(Reply::ok).isPresent()
-                ? address + " answers " + survivor
-                : "whether " + address + " answers could not be checked on " + survivor);
-      }
-    }
-    return life;
   }
 }
