@@ -21,6 +21,9 @@ final class PackageTools {
   private static Answer aptGet(Call call) {
     Call.Words words = call.words();
     String verb = words.operands().getFirst();
+    if (words.has("--download-only")) {
+      return Answer.ok();
+    }
     if (verb.equals("install")) {
       for (String name : words.operands().subList(1, words.operands().size())) {
         install(call.server(), name);

@@ -89,7 +89,7 @@ final class ServiceTools {
   }
 
   private static void reloadUnlessTold(Systemd systemd, Call.Words words) {
-    if (!words.has("--no-reload")) {
+    if (!words.has("--no-reload", "--root")) {
       systemd.reload();
     }
   }

@@ -64,6 +64,13 @@ final class PackagePlanner {
             .runs(commands(missing, facts))
             .needs(Condition.node("accounts", node))
             .check(installed(missing));
+    List<String> later =
+        NodeNeeds.servicePackages(cluster, node).stream()
+            .filter(name -> !facts.system().packages().containsKey(name))
+            .toList();
+    if (!later.isEmpty()) {
+      step.runs(Command.script(AptCommands.downloading(later)));
+    }
     cluster.nodes().keySet().forEach(other -> step.provides(Condition.node("packages", other)));
     return step;
   }

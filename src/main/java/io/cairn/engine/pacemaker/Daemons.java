@@ -65,8 +65,13 @@ record Daemons(Members members, NodeName node, NodeFacts facts) {
         why.add("Corosync or Pacemaker does not run");
       }
       commands.addAll(restart());
-    } else if (isOther) {
-      commands.add(Command.exec("corosync-cfgtool", "-R"));
+    } else {
+      if (commands.contains(Qdevice.ENABLE)) {
+        commands.add(UnitCommands.RELOAD);
+      }
+      if (isOther) {
+        commands.add(Command.exec("corosync-cfgtool", "-R"));
+      }
     }
     if (members.witness().isPresent() && (needsRestart() || !seen().isActive(Qdevice.UNIT))) {
       if (why.isEmpty()) {

@@ -23,7 +23,7 @@ record Qdevice(Context context, Members members, NodeName witness) {
   static final int PORT = 5403;
 
   static final Command ENABLE =
-      Command.exec("systemctl", "add-wants", "--quiet", "--", "corosync.service", UNIT);
+      Command.exec("systemctl", "add-wants", "--quiet", "--root=/", "--", "corosync.service", UNIT);
   static final Command DISABLE = Command.exec("systemctl", "disable", "--quiet", "--", UNIT);
 
   /**
@@ -155,6 +155,8 @@ record Qdevice(Context context, Members members, NodeName witness) {
             .needs(requested, Condition.node("time", witness))
             .provides(issued)
             .build(),
+        // corosync-qdevice-net-certutil -M runs this certutil, and then exports the private key for
+        // other nodes, which is slow (import_signed_cert)
         Step.node("witness", "import", node)
             .says("Import the signed certificate", why)
             .carries(
@@ -163,7 +165,7 @@ record Qdevice(Context context, Members members, NodeName witness) {
                 Command.script(
                     """
                     base64 --decode > %1$s/cairn.crt
-                    corosync-qdevice-net-certutil -M -c %1$s/cairn.crt
+                    certutil -d %1$s -A -t u,u,u -n 'Cluster Cert' -i %1$s/cairn.crt
                     sync --file-system %1$s
                     mv %1$s/cairn-ca.new %1$s/cairn-ca
                     sync %1$s

@@ -3,6 +3,7 @@ package io.cairn.engine.pacemaker;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import java.util.List;
 
@@ -30,12 +31,13 @@ record Sbd(Timing timing) {
           Command.script(
               "[ -e /dev/watchdog ] || { modprobe softdog; echo softdog > %1$s; sync %1$s; }"
                   .formatted(SOFTDOG)),
-          Command.exec("systemctl", "enable", "--quiet", "--", UNIT));
+          systemctl("enable"));
+
+  /** Debian's package enables SBD: after a reboot it would reset the survivor of two nodes. */
+  static final Command POSTPONE = systemctl("disable");
 
   static final List<Command> DISABLE =
-      List.of(
-          Command.exec("rm", "--force", "--", DELAY, PATIENCE, SOFTDOG),
-          Command.exec("systemctl", "disable", "--quiet", "--", UNIT));
+      List.of(Command.exec("rm", "--force", "--", DELAY, PATIENCE, SOFTDOG), systemctl("disable"));
 
   /**
    * noflush: sync(2) would block on suspended DRBD. The delay counts from the boot, so that unlike
@@ -69,5 +71,9 @@ record Sbd(Timing timing) {
         // Corosync's start completes only when it answers
         ManagedFile.whole(
             PATIENCE, "[Service]\nTimeoutStartSec=%d\n".formatted(timing.rejoinDelay() + 90)));
+  }
+
+  private static Command systemctl(String verb) {
+    return Command.exec("env", UnitCommands.OFFLINE, "systemctl", verb, "--quiet", "--", UNIT);
   }
 }

@@ -203,9 +203,9 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
         if [ -L %1$s ]; then
           rm --force -- /etc/systemd/system/*.wants/%2$s
         else
-          systemctl disable --quiet --no-reload -- %2$s
+          %3$s systemctl disable --quiet --no-reload -- %2$s
         fi"""
-        .formatted(Shell.quote(Units.path(layer.unit())), primaryName());
+        .formatted(Shell.quote(Units.path(layer.unit())), primaryName(), UnitCommands.OFFLINE);
   }
 
   Step start(String why) {

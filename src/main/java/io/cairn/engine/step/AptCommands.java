@@ -58,6 +58,15 @@ public final class AptCommands {
         .formatted(String.join(" ", packages), install, Shell.join(List.of(apt("update"))));
   }
 
+  /**
+   * Downloads packages in the background, for a later installation. That installation waits for the
+   * download's lock, and reports any error.
+   */
+  public static String downloading(List<String> packages) {
+    return "timeout %d apt-get --quiet=2 install --yes --no-install-recommends --download-only -- %s < /dev/null > /dev/null 2>&1 3>&- &"
+        .formatted(LOCK_SECONDS / 2, Shell.join(packages));
+  }
+
   /** The first arguments of an apt-get command. */
   public static String[] apt(String verb) {
     return new String[] {

@@ -13,6 +13,12 @@ public final class UnitCommands {
    */
   public static final Command RELOAD = Command.exec("systemctl", "daemon-reload");
 
+  /**
+   * The environment in which systemctl only changes links. For a unit with an init script,
+   * update-rc.d would otherwise reload all units twice (systemd, docs/ENVIRONMENT.md).
+   */
+  public static final String OFFLINE = "SYSTEMD_OFFLINE=1";
+
   private UnitCommands() {}
 
   /**
@@ -20,8 +26,7 @@ public final class UnitCommands {
    * referenced, so most new units need no {@link #RELOAD}. Only a unit that it knows with other
    * content, or without a file, does, such as that of a manual mount (org.freedesktop.systemd1(5);
    * seen with systemd 252, also where another unit had referenced the missing one before). For an
-   * active unit it also caches whether the unit is enabled. From version 257 on it needs a reload
-   * after a unit was enabled, and reports that here.
+   * active unit it also caches whether the unit is enabled.
    */
   public static Command renew(String... units) {
     return Command.script(
@@ -34,11 +39,12 @@ public final class UnitCommands {
   }
 
   /**
-   * Enables the units; {@link #renew} must follow. Without {@code --no-reload} systemctl(1) would
-   * reload all units itself.
+   * Enables the units; {@link #renew} must follow. With {@code --root}, systemctl(1) only creates
+   * the links. Otherwise it would reload all units, and with {@code --no-reload} systemd 257 would
+   * report that every unit needs a reload (src/core/dbus-manager.c, unit_file_state_outdated).
    */
   public static Command enable(String... units) {
-    List<String> argv = new ArrayList<>(List.of("systemctl", "enable", "--quiet", "--no-reload"));
+    List<String> argv = new ArrayList<>(List.of("systemctl", "enable", "--quiet", "--root=/"));
     argv.add("--");
     argv.addAll(List.of(units));
     return new Command.Exec(argv);

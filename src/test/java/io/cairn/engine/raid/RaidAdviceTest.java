@@ -28,7 +28,7 @@ class RaidAdviceTest {
               assertThat(step.id()).isEqualTo("arrays/start@n1");
               assertThat(step.effect()).isEqualTo(Effect.SAFE);
               assertThat(Stack.text(List.of(step)))
-                  .contains("systemctl enable --quiet --no-reload -- cairn-arrays.service")
+                  .contains("systemctl enable --quiet --root=/ -- cairn-arrays.service")
                   .doesNotContain("systemctl start", "mdadm --stop");
             });
   }
