@@ -2,10 +2,23 @@
 # Two fresh nodes that take over from each other as the documentation of Pacemaker and DRBD sets it up: an ext4 over DRBD,
 # an address and log.service, with default times; for bench/run failover. Ends when db1 has all of it in use.
 # Sources: "Clusters from Scratch" (Pacemaker 2.1), "The DRBD User's Guide" for 8.4, "Integrating DRBD with Pacemaker clusters".
-# usage: pacemaker-by-hand.sh SSH_CONFIG BOARD_PASSWORD
+# usage: pacemaker-by-hand.sh SSH_CONFIG bmc|watchdog BMC_PASSWORD
 set -eu
 config=$1
-password=$2
+fencing=$2
+password=$3
+case $fencing in
+  bmc) packages=fence-agents daemons='corosync pacemaker' quorum='two_node: 1' boards='board-db1 board-db2' ;;
+  watchdog) packages='sbd corosync-qdevice' daemons='corosync corosync-qdevice pacemaker' boards='' quorum='device {
+    model: net
+    votes: 1
+    net {
+      host: 10.1.0.9
+      algorithm: ffsplit
+      tls: off
+    }
+  }' ;;
+esac
 on() { ssh -F "$config" "$1" 'sh -seu'; } # NODE: runs standard input there
 
 prepare() { # last byte of the address for the copies
@@ -18,7 +31,7 @@ export DEBIAN_FRONTEND=noninteractive
 printf '#!/bin/sh\nexit 101\n' > /usr/sbin/policy-rc.d
 chmod 755 /usr/sbin/policy-rc.d
 apt-get -qq update
-apt-get -qq install --no-install-recommends drbd-utils corosync pacemaker pacemaker-cli-utils resource-agents fence-agents psmisc > /dev/null
+apt-get -qq install --no-install-recommends drbd-utils corosync pacemaker pacemaker-cli-utils resource-agents psmisc $packages > /dev/null
 rm /usr/sbin/policy-rc.d
 modprobe drbd
 cat > /etc/drbd.d/r0.res <<'FILE'
@@ -48,7 +61,7 @@ totem {
 }
 quorum {
   provider: corosync_votequorum
-  two_node: 1
+  $quorum
 }
 nodelist {
   node {
@@ -70,6 +83,7 @@ END
 }
 
 board() { # NODE, seconds that its power is cut later: only one of two may be quick
+  [ "$fencing" = bmc ] || return 0
   cat <<END
     <primitive id="board-$1" class="stonith" type="fence_redfish">
       <instance_attributes id="board-$1-set">
@@ -91,7 +105,16 @@ prepare 2 | on db2
 wait $first
 key=$(echo 'corosync-keygen -l > /dev/null; base64 -w 0 /etc/corosync/authkey' | on db1)
 echo "echo $key | base64 -d > /etc/corosync/authkey; chmod 400 /etc/corosync/authkey" | on db2
-for node in db1 db2; do echo 'systemctl enable -q corosync pacemaker; systemctl restart corosync pacemaker' | on $node; done
+if [ "$fencing" = watchdog ]; then
+  echo 'apt-get -qq update; DEBIAN_FRONTEND=noninteractive apt-get -qq install corosync-qnetd > /dev/null < /dev/null' | on client
+  # The watchdog's timeout must exceed qdevice's sync_timeout of 30 s: crmsh takes 35 s (crmsh/sbd.py,
+  # SBD_WATCHDOG_TIMEOUT_DEFAULT_WITH_QDEVICE). stonith-watchdog-timeout is twice that.
+  for node in db1 db2; do echo 'echo SBD_WATCHDOG_TIMEOUT=35 >> /etc/default/sbd; systemctl enable -q sbd' | on $node; done
+fi
+start() { echo "systemctl add-wants -q multi-user.target $daemons; systemctl restart $daemons" | on "$1"; }
+start db1 & first=$!
+start db2
+wait $first
 on db1 <<END
 until grep -q 'cs:Connected' /proc/drbd; do sleep 1; done
 drbdadm new-current-uuid --clear-bitmap r0/0
@@ -99,6 +122,7 @@ drbdadm primary r0
 mkfs.ext4 -q /dev/drbd0
 drbdadm secondary r0
 until crm_mon -1 2> /dev/null | grep -q 'Online: \[ db1 db2 \]'; do sleep 1; done
+[ $fencing = bmc ] || crm_attribute --name stonith-watchdog-timeout --update 70
 cat > /root/stock.xml <<'FILE'
 <configuration>
   <resources>
@@ -146,15 +170,15 @@ $(board db2 0s)
     <rsc_colocation id="with-drbd" score="INFINITY" rsc="all" with-rsc="drbd-clone" with-rsc-role="Promoted"/>
     <rsc_order id="after-drbd" first="drbd-clone" first-action="promote" then="all" then-action="start"/>
     <rsc_location id="prefer-db1" rsc="all" node="db1" score="50"/>
-    <rsc_location id="board-db1-elsewhere" rsc="board-db1" node="db1" score="-INFINITY"/>
-    <rsc_location id="board-db2-elsewhere" rsc="board-db2" node="db2" score="-INFINITY"/>
+$(for id in $boards; do echo "    <rsc_location id='$id-elsewhere' rsc='$id' node='${id#board-}' score='-INFINITY'/>"; done)
   </constraints>
   <rsc_defaults><meta_attributes id="defaults"><nvpair id="stickiness" name="resource-stickiness" value="200"/></meta_attributes></rsc_defaults>
 </configuration>
 FILE
 cibadmin --modify --allow-create --scope configuration --xml-file /root/stock.xml
 until crm_resource --locate --resource log 2> /dev/null | grep -q 'running on: db1'; do sleep 1; done
-for board in board-db1 board-db2; do
+crm_resource --wait --timeout=300
+for board in $boards; do
   # the agents' metadata is waited for only some seconds, which an emulated node may not meet
   until crm_resource --locate --resource \$board 2> /dev/null | grep -q 'is running on'; do
     crm_resource --cleanup --resource \$board > /dev/null 2>&1 || true

@@ -1,0 +1,33 @@
+#!/bin/sh
+# 'lab up' with warm caches, and 'status', of examples/ha.yaml against commit e40a9e18.
+# CAIRN_BENCH_OLDER names a built clone to compare with instead.
+set -eu
+cd "$(dirname "$0")/.."
+. bench/support/common.sh
+
+older=${CAIRN_BENCH_OLDER:-$own/older}
+if [ -z "${CAIRN_BENCH_OLDER:-}" ]; then
+  mkdir "$older"
+  git archive e40a9e18 | tar -x -C "$older"
+fi
+file=$own/lab.yaml
+sed 's/^cluster: ha$/cluster: bench-lab/' examples/ha.yaml > "$file"
+
+counters() { ssh -F "$labs/bench-lab/ssh_config" db1 sh -s counters < bench/support/node-cost.sh; }
+
+figures() { # CAIRN: a line with the milliseconds of 'lab up' and 'status', and db1's processes and CPU time since its boot
+  measure "$1" lab down -f "$file" > /dev/null
+  up=$(measure "$1" lab up -f "$file")
+  ! grep -q '^lab: .* once' "$log" || { figures "$1"; return; }
+  cost=$(counters)
+  for _ in 1 2 3; do measure "$1" status --lab -f "$file"; done > "$own/status"
+  echo "$up $(median < "$own/status") $cost"
+}
+
+figures ./cairn > "$own/figures"
+figures "$older/cairn" >> "$own/figures"
+printf '%-32s %8s %8s %6s\n' '' today older ratio
+awk 'NR == 1 { split($0, today); next } {
+  split("lab up, ms;status, ms;db1 after lab up, processes;db1 after lab up, CPU ms", names, ";")
+  for (i = 1; i <= NF; i++) printf "%-32s %8d %8d %6.2f\n", names[i], today[i], $i, today[i] / $i
+}' "$own/figures"
