@@ -51,7 +51,8 @@ class ShellCheckTest {
   @Test
   void passesProjectScripts() throws Exception {
     List<Path> files = new ArrayList<>();
-    for (String directory : List.of("", ".ci", "bin", "bench", "bench/support", "packaging")) {
+    for (String directory :
+        List.of("", ".ci", "bin", "bench", "bench/support", "packaging", "scenarios/fixtures")) {
       try (Stream<Path> found = Files.walk(HERE.resolve(directory), 1)) {
         files.addAll(
             found.filter(Files::isRegularFile).filter(ShellCheckTest::hasShebang).toList());

@@ -6,11 +6,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The other end of backups, which is a twin as well. */
-final class BackupPlace {
+public final class BackupPlace {
   private BackupPlace() {}
 
   /** Lets the nodes log in at that twin; the password of the backups. */
-  static String letIn(Program program, String twin) {
+  public static String letIn(Program program, String twin) {
     String said = program.cairn("backup", "key", "--lab").exits(0).text();
     Matcher keys = Pattern.compile("(?m)^restrict.*$").matcher(said);
     while (keys.find()) {

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** The program as an administrator starts it: {@code ./cairn}, as a process of its own. */
-final class Program {
+public final class Program {
   private final Path directory;
   private final String file;
   private final Duration limit;
@@ -25,7 +25,7 @@ final class Program {
   }
 
   /** With that time limit for each command, and for each wait. */
-  Program(Path directory, String file, Duration limit) {
+  public Program(Path directory, String file, Duration limit) {
     this.limit = limit;
     this.directory = directory;
     this.file = file;
@@ -61,9 +61,9 @@ final class Program {
    *
    * @param text both outputs, as a person sees them
    */
-  record Said(List<String> command, int exit, String text, Duration took) {
+  public record Said(List<String> command, int exit, String text, Duration took) {
     /** Fails with everything that was said, unless it exited with that code. */
-    Said exits(int expected) {
+    public Said exits(int expected) {
       if (exit != expected) {
         throw new AssertionError(
             String.join(" ", command)
@@ -84,7 +84,7 @@ final class Program {
   }
 
   /** Runs {@code cairn COMMAND... -f FILE}. */
-  Said cairn(String... command) {
+  public Said cairn(String... command) {
     List<String> argv = new ArrayList<>(List.of("./cairn"));
     argv.addAll(List.of(command));
     argv.addAll(List.of("-f", file));
@@ -109,7 +109,7 @@ final class Program {
   }
 
   /** The same for a shell script on a lab VM. */
-  Said onUntil(Predicate<Said> answered, String node, String script) {
+  public Said onUntil(Predicate<Said> answered, String node, String script) {
     return until(answered, () -> on(node, script));
   }
 
@@ -132,12 +132,12 @@ final class Program {
   }
 
   /** Waits until status has nothing to tell of the cluster. */
-  void awaitHealthy(String cluster) {
+  public void awaitHealthy(String cluster) {
     cairnUntil(said -> said.text().contains(cluster + ": healthy"), "status", "--lab");
   }
 
   /** Runs a shell script on a twin. */
-  Said on(String node, String script) {
+  public Said on(String node, String script) {
     return run(List.of("./cairn", "lab", "ssh", "-f", file, node, script));
   }
 

@@ -1,0 +1,101 @@
+package io.cairn.lab.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.cairn.Golden;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The mistakes in scenarios that show without a lab. */
+class ScenariosTest {
+  @Test
+  void theManualShowsTheRecordedResults() throws IOException {
+    Golden.check(TestedPage.FILE, TestedPage.of(Scenario.all(), Results.read()));
+    assertThat(Results.FILE).hasContent(Results.read().text());
+  }
+
+  @Test
+  void everyFixtureHasItsReleaseAndABlackout() throws IOException {
+    List<String> ids = Scenario.all().stream().map(Scenario::id).toList();
+    for (Scenario scenario : Scenario.all()) {
+      Fixture fixture = scenario.fixture();
+      assertThat(fixture.clusterFile()).contains("system: " + fixture.release());
+      assertThat(ids).contains("blackout on " + fixture.text());
+    }
+  }
+
+  @Test
+  void fixturesHaveTheSectionsThatScenariosCall() throws IOException {
+    for (Scenario scenario : Scenario.all()) {
+      assertThat(scenario.file().sections()).containsOnlyKeys(ScenarioFile.MAIN);
+      for (ScenarioFile.Line line : scenario.file().section(ScenarioFile.MAIN)) {
+        if (line.statement() instanceof Statement.Do(var section)) {
+          assertThat(scenario.fixture().file().section(section)).as(line.place()).isNotEmpty();
+        }
+      }
+    }
+  }
+
+  @Test
+  void readsAScriptOfSeveralLines() {
+    assertThat(
+            ScenarioFile.parse("a.txt", "# why\r\nexit 3 on a,b\r\n  one\r\n    two\r\n")
+                .section(ScenarioFile.MAIN))
+        .containsExactly(
+            new ScenarioFile.Line("a.txt:2", new Statement.On(List.of("a", "b"), "one\n  two", 3)));
+  }
+
+  @Test
+  void namesTheLineOfAMistake() {
+    assertThatThrownBy(() -> ScenarioFile.parse("a.txt", "cairn plan\nsay healthy\n"))
+        .hasMessage("a.txt:2: unknown command: say");
+  }
+
+  @Test
+  void noLineIsIgnored() {
+    List<String> words =
+        List.of(
+            "cairn", "on", "exit", "1", "says", "edit", "=>", "(", "do", "until", "await", "--x");
+    Random random = new Random(1);
+    for (int i = 0; i < 2000; i++) {
+      String line =
+          random
+              .ints(1 + random.nextInt(5), 0, words.size())
+              .mapToObj(words::get)
+              .collect(Collectors.joining(" "));
+      try {
+        assertThat(ScenarioFile.parse("a.txt", line).section(ScenarioFile.MAIN))
+            .as(line)
+            .hasSize(1);
+      } catch (IllegalArgumentException e) {
+        assertThat(e).hasMessageStartingWith("a.txt:1: ");
+      }
+    }
+  }
+
+  @Test
+  void choosesTheOldestPassesAndPaysForAFixtureOnce() {
+    List<Scenario> all =
+        Stream.of("new", "old", "failed")
+            .map(name -> new Scenario(ScenarioFile.parse(name, ""), new Fixture("f", "r")))
+            .toList();
+    Results results =
+        Results.parse(
+            """
+            heading
+            new on f r\tpassed\tc\t2026-02-01\t60\t300\ttcg\tv
+            old on f r\tpassed\tc\t2026-01-01\t60\t300\ttcg\tv
+            failed on f r\tFAILED\tc\t2026-03-01\t1\t300\ttcg\tv
+            """);
+    StaleScenarios stale = new StaleScenarios(all, results);
+
+    assertThat(stale.within(Duration.ofMinutes(11), 0)).containsExactly(all.get(2), all.get(1));
+    assertThat(stale.within(Duration.ZERO, 2)).containsExactly(all.get(0));
+  }
+}

@@ -1,0 +1,60 @@
+package io.cairn.lab.scenario;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The manual's page of results. */
+final class TestedPage {
+  static final Path FILE = Path.of("docs/tested.md");
+
+  private TestedPage() {}
+
+  static String of(List<Scenario> scenarios, Results results) {
+    return """
+        # Tested scenarios
+
+        <!-- Generated from scenarios/results.tsv by the scenario runner. -->
+
+        The latest result of each [scenario](dev/scenarios.md) on lab VMs. For the features that are not listed here, see
+        [Tested configurations](limits.md#tested-configurations).
+
+        | scenario | proves | fixture | result | date | commit |
+        |---|---|---|---|---|---|
+        %s
+        The accelerator `tcg` is an emulated CPU.
+
+        | fixture | accelerator | versions |
+        |---|---|---|
+        %s"""
+        .formatted(
+            scenarios.stream().map(each -> result(each, results)).collect(Collectors.joining()),
+            scenarios.stream()
+                .flatMap(each -> versions(each, results).stream())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining()));
+  }
+
+  private static String result(Scenario scenario, Results results) {
+    return "| %s | %s | %s | %s |\n"
+        .formatted(
+            scenario.file().name(),
+            String.join(" ", scenario.file().header("proves")),
+            scenario.fixture().text(),
+            results
+                .of(scenario)
+                .map(row -> row.verdict() + " | " + row.date() + " | " + row.commit())
+                .orElse("untested | |"));
+  }
+
+  private static Optional<String> versions(Scenario scenario, Results results) {
+    return results
+        .of(scenario)
+        .map(
+            row ->
+                "| %s | %s | %s |\n"
+                    .formatted(scenario.fixture().text(), row.accelerator(), row.versions()));
+  }
+}
