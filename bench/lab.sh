@@ -18,11 +18,24 @@ counters() { ssh -F "$labs/bench-lab/ssh_config" db1 sh -s counters < bench/supp
 figures() { # CAIRN: a line with the milliseconds of 'lab up' and 'status', and db1's processes and CPU time since its boot
   measure "$1" lab down -f "$file" > /dev/null
   up=$(measure "$1" lab up -f "$file")
+  # again, if that run has filled a cache
   ! grep -q '^lab: .* once' "$log" || { figures "$1"; return; }
   cost=$(counters)
   for _ in 1 2 3; do measure "$1" status --lab -f "$file"; done > "$own/status"
   echo "$up $(median < "$own/status") $cost"
 }
+
+# The launcher builds Cairn, and its first 'lab up' records Java's startup cache.
+cat > "$own/warm.yaml" <<'END'
+cluster: bench-warm
+nodes: { a: { ssh: root@10.1.0.5 } }
+layers: { fs: { type: ext4, over: /dev/disk/by-id/virtio-a, mount: /srv/a } }
+lab: { memory: 768M, disks: { a: 64M } }
+END
+for cairn in ./cairn "$older/cairn"; do
+  measure "$cairn" lab up -f "$own/warm.yaml" > /dev/null
+  measure "$cairn" lab down -f "$own/warm.yaml" > /dev/null
+done
 
 figures ./cairn > "$own/figures"
 figures "$older/cairn" >> "$own/figures"
