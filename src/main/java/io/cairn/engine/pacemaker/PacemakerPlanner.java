@@ -95,8 +95,9 @@ record PacemakerPlanner(Context context, Members members) {
     List<Command> commands = new ArrayList<>();
     List<String> why = new ArrayList<>();
     if (members.haveWatchdogs() && !facts.system().packages().containsKey("sbd")) {
+      // Debian's package enables it: after a reboot it would reset the survivor of two nodes
       why.add("SBD must not start before it is configured");
-      commands.add(Sbd.POSTPONE);
+      commands.add(Command.exec("systemctl", "disable", "--quiet", "--no-reload", "--", Sbd.UNIT));
     }
     for (ManagedFile file : Scripts.all(members, node, context.engines())) {
       put(file, facts, commands, why);

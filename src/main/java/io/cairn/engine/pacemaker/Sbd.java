@@ -33,9 +33,6 @@ record Sbd(Timing timing) {
                   .formatted(SOFTDOG)),
           systemctl("enable"));
 
-  /** Debian's package enables SBD: after a reboot it would reset the survivor of two nodes. */
-  static final Command POSTPONE = systemctl("disable");
-
   static final List<Command> DISABLE =
       List.of(Command.exec("rm", "--force", "--", DELAY, PATIENCE, SOFTDOG), systemctl("disable"));
 
@@ -73,6 +70,7 @@ record Sbd(Timing timing) {
             PATIENCE, "[Service]\nTimeoutStartSec=%d\n".formatted(timing.rejoinDelay() + 90)));
   }
 
+  /** A daemon-reload must follow in the same step. */
   private static Command systemctl(String verb) {
     return Command.exec("env", UnitCommands.OFFLINE, "systemctl", verb, "--quiet", "--", UNIT);
   }
