@@ -32,7 +32,7 @@ public record StartLab(Invocation invocation) {
     }
   }
 
-  /** Boots plain servers, on which a later apply installs every package. */
+  /** Boots plain servers, on which a later apply installs the missing packages. */
   public void boot() {
     Cluster cluster = invocation.parse().cluster();
     invocation.lab(cluster).up(cluster, Map.of());
