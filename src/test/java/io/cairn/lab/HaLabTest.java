@@ -88,9 +88,7 @@ class HaLabTest {
     Program program = Program.of("ha.yaml", file);
     program.cairn("lab", "down").exits(0);
     program.cairn("lab", "up").exits(0);
-    program
-        .on("client", Files.readString(Path.of("src/test/resources/notify/receiver.sh")))
-        .exits(0);
+    program.on("client", Files.readString(Path.of("scenarios/fixtures/receiver.sh"))).exits(0);
     program.awaitHealthy("ha");
     program.cairn("plan", "--lab").exits(0);
     program.cairn("notify", "--test", "--lab").exits(0);

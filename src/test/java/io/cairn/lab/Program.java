@@ -78,6 +78,17 @@ public final class Program {
     }
   }
 
+  /** The Cairn of an older commit, with the same cluster file. Its launcher builds that commit. */
+  public Program atCommit(String commit) {
+    Path source = directory.resolve("target/older").resolve(commit);
+    if (!Files.exists(source)) {
+      String unpack =
+          "mkdir -p \"$1.new\" && git archive \"$0\" | tar -x -C \"$1.new\" && mv \"$1.new\" \"$1\"";
+      run(List.of("sh", "-c", unpack, commit, source.toString())).exits(0);
+    }
+    return new Program(source, file, limit);
+  }
+
   /** The path of its cluster file. */
   String file() {
     return file;
@@ -92,7 +103,7 @@ public final class Program {
   }
 
   /** Runs {@code cairn COMMAND... -f FILE} at a terminal where somebody types that. */
-  Said typing(String keys, String... command) {
+  public Said typing(String keys, String... command) {
     List<String> argv = new ArrayList<>(List.of("./cairn"));
     argv.addAll(List.of(command));
     argv.addAll(List.of("-f", file));
@@ -108,22 +119,13 @@ public final class Program {
     return until(answered, () -> cairn(command));
   }
 
-  /** The same for a shell script on a lab VM. */
-  public Said onUntil(Predicate<Said> answered, String node, String script) {
-    return until(answered, () -> on(node, script));
-  }
-
-  private Said until(Predicate<Said> answered, Supplier<Said> command) {
+  /** Repeats a command until its reply is the wanted one, within the time limit. */
+  public <T> T until(Predicate<T> answered, Supplier<T> command) {
     long begun = System.nanoTime();
-    Said said = command.get();
+    T said = command.get();
     while (!answered.test(said)) {
       if (System.nanoTime() - begun > limit.toNanos()) {
-        throw new AssertionError(
-            String.join(" ", said.command())
-                + " still says after "
-                + limit.toMinutes()
-                + " min:\n"
-                + said.text());
+        throw new AssertionError("still waiting after " + limit.toMinutes() + " min: " + said);
       }
       LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(5));
       said = command.get();
@@ -152,7 +154,7 @@ public final class Program {
   }
 
   /** Runs any command. */
-  Said run(List<String> argv) {
+  public Said run(List<String> argv) {
     System.out.println("$ " + String.join(" ", argv));
     long begun = System.nanoTime();
     try {

@@ -403,7 +403,7 @@ class SequencesLabTest {
         "for _ in $(seq 240); do if { "
             + condition
             + "; } > /dev/null 2>&1; then echo reached; exit; fi; sleep 1; done; echo timeout";
-    assertThat(program.onUntil(said -> said.exit() == 0, node, loop).text())
+    assertThat(program.until(said -> said.exit() == 0, () -> program.on(node, loop)).text())
         .as(condition)
         .contains("reached");
   }

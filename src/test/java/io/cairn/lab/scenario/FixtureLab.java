@@ -1,25 +1,29 @@
 package io.cairn.lab.scenario;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
 import io.cairn.graph.Cluster;
-import io.cairn.lab.BackupPlace;
+import io.cairn.graph.NodeName;
 import io.cairn.lab.Program;
 import io.cairn.provider.lab.Lab;
 import io.cairn.provider.lab.Power;
-import io.cairn.shell.Shell;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.zip.CRC32;
 
-/** The lab of one fixture, in which statements run. */
-final class FixtureLab implements AutoCloseable {
+/**
+ * The lab of one fixture.
+ *
+ * @param isKept whether the checkpoint stays for the next run, and is taken from the last one
+ */
+record FixtureLab(Fixture fixture, boolean isKept) implements AutoCloseable {
+  static final Path DIRECTORY = Path.of("target/scenarios").toAbsolutePath();
+
   /** For each command, and each wait. */
   private static final Duration LIMIT = Duration.ofMinutes(20);
 
@@ -27,123 +31,131 @@ final class FixtureLab implements AutoCloseable {
       """
       printf 'Linux %s' "$(uname -r)"
       dpkg-query -W -f '${db:Status-Status}, ${Package} ${source:Upstream-Version}\\n' \
-      drbd-utils lvm2 pacemaker libvirt0 xen-utils-common nftables restic 2> /dev/null | sed -n 's/^installed//p' | tr -d '\\n'""";
+      drbd-utils lvm2 pacemaker libvirt0 xen-utils-common nftables restic \
+      mdadm lxc glusterfs-server gfs2-utils samba keepalived 2> /dev/null | sed -n 's/^installed//p' | tr -d '\\n'""";
 
-  private final Fixture fixture;
-  private final Path file;
-  private final Program program;
-  private String output = "";
-  private String savedFile = "";
-
-  FixtureLab(Fixture fixture, Path directory) throws IOException {
-    this.fixture = fixture;
-    this.file = Files.writeString(directory.resolve("cluster.yaml"), fixture.clusterFile());
-    this.program = new Program(Path.of("").toAbsolutePath(), file.toString(), LIMIT);
+  /** The facts about a built fixture that go into its scenarios' results. */
+  record Build(long seconds, String accelerator, String versions) {
+    static final Build UNKNOWN = new Build(0, "unknown", "unknown");
   }
 
-  void build() throws IOException {
-    program.cairn("lab", "down").exits(0);
-    run(fixture.file().section(ScenarioFile.MAIN));
-    program.cairn("lab", "save", "fixture").exits(0);
-    savedFile = Files.readString(file);
+  Path file() {
+    return DIRECTORY.resolve(fixture.name()).resolve("cluster.yaml");
   }
 
-  /** The versions of the engines on the first node. */
-  String versions() throws IOException {
-    return program.on(firstNode(), VERSIONS).exits(0).text().strip();
+  Program program() {
+    return new Program(Path.of("").toAbsolutePath(), file().toString(), LIMIT);
+  }
+
+  Build build() throws IOException {
+    Files.createDirectories(file().getParent());
+    Files.writeString(file(), fixture.clusterFile());
+    Path facts = file().resolveSibling(checkpoint());
+    if (!isKept
+        || !Files.exists(facts)
+        || !program().cairn("lab", "status").text().contains(checkpoint())) {
+      Instant start = Instant.now();
+      program().cairn("lab", "down").exits(0);
+      new Interpreter(this).run(fixture.file().section(ScenarioFile.MAIN));
+      program().cairn("lab", "save", checkpoint()).exits(0);
+      Files.writeString(savedFile(), Files.readString(file()));
+      long seconds = Duration.between(start, Instant.now()).toSeconds();
+      Files.write(facts, List.of(Long.toString(seconds), accelerator(), onFirstNode(VERSIONS)));
+    }
+    List<String> lines = Files.readAllLines(facts);
+    return new Build(Long.parseLong(lines.get(0)), lines.get(1), lines.get(2));
+  }
+
+  void play(Scenario scenario) throws IOException {
+    Files.writeString(file(), Files.readString(savedFile()));
+    program().cairn("lab", "restore", checkpoint()).exits(0);
+    try {
+      new Interpreter(this).run(scenario.file().section(ScenarioFile.MAIN));
+    } finally {
+      Files.writeString(file(), Files.readString(savedFile()));
+    }
+  }
+
+  /** The next restore discards the state that would explain a failure. */
+  void saveJournals(String name) throws IOException {
+    for (NodeName node : nodes()) {
+      Path log = file().resolveSibling(name + "." + node + ".log");
+      program()
+          .run(
+              List.of(
+                  "sh",
+                  "-c",
+                  "timeout 60 ./cairn lab ssh -f \"$0\" \"$1\" 'journalctl --lines=3000' > \"$2\"",
+                  file().toString(),
+                  node.text(),
+                  log.toString()));
+    }
+  }
+
+  /** In one instant: a node that outlived its peer would fence the peer, and so power it on. */
+  void powerOffAll() throws IOException {
+    Lab lab = Lab.ofUser(cluster().name(), System.out::println);
+    nodes().forEach(lab::pause);
+    nodes().forEach(node -> lab.power(node, Power.OFF));
+  }
+
+  /** The name changes with everything that the build depends on. */
+  private String checkpoint() throws IOException {
+    CRC32 sum = new CRC32();
+    sum.update(Files.readAllBytes(Path.of("target/cairn.jar")));
+    sum.update(
+        (fixture.clusterFile() + inputs(ScenarioFile.MAIN)).getBytes(StandardCharsets.UTF_8));
+    return "fixture-%08x".formatted(sum.getValue());
+  }
+
+  private String inputs(String section) throws IOException {
+    StringBuilder text = new StringBuilder();
+    for (ScenarioFile.Line line : fixture.file().section(section)) {
+      if (line.appliesTo(fixture)) {
+        text.append(line.statement())
+            .append(
+                switch (line.statement()) {
+                  case Statement.Do(var called) -> inputs(called);
+                  case Statement.Install(_, var script) -> Files.readString(script);
+                  default -> "";
+                });
+      }
+    }
+    return text.toString();
+  }
+
+  private Path savedFile() {
+    return file().resolveSibling("saved.yaml");
   }
 
   /**
    * By the CPU model that the lab emulates; systemd-detect-virt(1) would see only Xen on a dom0.
    */
-  String accelerator() throws IOException {
-    return program.on(firstNode(), "cat /proc/cpuinfo").exits(0).text().contains("Nehalem Class")
-        ? "tcg"
-        : "kvm";
+  private String accelerator() throws IOException {
+    return onFirstNode("grep 'model name' /proc/cpuinfo").contains("Nehalem Class") ? "tcg" : "kvm";
   }
 
-  void play(Scenario scenario) throws IOException {
-    Files.writeString(file, savedFile);
-    program.cairn("lab", "restore", "fixture").exits(0);
-    run(scenario.file().section(ScenarioFile.MAIN));
+  private String onFirstNode(String script) throws IOException {
+    return program().on(nodes().getFirst().text(), script).exits(0).text().strip();
   }
 
-  private void run(List<ScenarioFile.Line> lines) throws IOException {
-    for (ScenarioFile.Line line : lines) {
-      try {
-        run(line.statement());
-      } catch (AssertionError e) {
-        throw new AssertionError(line.place() + ": " + e.getMessage(), e);
-      }
-    }
-  }
-
-  private void run(Statement statement) throws IOException {
-    switch (statement) {
-      case Statement.Cairn(var arguments, int exit) ->
-          output = program.cairn(inLab(arguments)).exits(exit).text();
-      case Statement.On(var nodes, var script, int exit) ->
-          output =
-              nodes.stream()
-                  .map(node -> program.on(node, strict(script)).exits(exit).text())
-                  .collect(Collectors.joining());
-      case Statement.Install(var nodes, var name) ->
-          run(new Statement.On(nodes, installing(name), 0));
-      case Statement.AwaitOn(var node, var script) ->
-          output = program.onUntil(said -> said.exit() == 0, node, strict(script)).text();
-      case Statement.AwaitHealthy() -> program.awaitHealthy(fixture.cluster());
-      case Statement.Output(var pattern, boolean isExpected) when isExpected ->
-          assertThat(output).containsPattern(pattern);
-      case Statement.Output(var pattern, _) -> assertThat(output).doesNotContainPattern(pattern);
-      case Statement.Edit(var from, var to) -> {
-        String text = Files.readString(file);
-        assertThat(text).contains(from);
-        Files.writeString(file, text.replace(from, to));
-      }
-      case Statement.Do(var section) -> run(fixture.file().section(section));
-      case Statement.PowerOffAll() -> powerOffAll();
-      case Statement.AcceptBackups(var node) -> BackupPlace.letIn(program, node);
-    }
-  }
-
-  /** In one instant: a node that outlived its peer would fence the peer, and so power it on. */
-  private void powerOffAll() throws IOException {
-    Lab lab = Lab.ofUser(cluster().name(), System.out::println);
-    cluster().nodes().keySet().forEach(lab::pause);
-    cluster().nodes().keySet().forEach(node -> lab.power(node, Power.OFF));
-  }
-
-  private static String installing(String name) throws IOException {
-    String text = Files.readString(ScenarioFile.DIRECTORY.resolve("fixtures/" + name + ".sh"));
-    return "cd /usr/local/bin; printf %%s %1$s > %2$s; chmod +x %2$s; sync"
-        .formatted(Shell.quote(text), name);
-  }
-
-  private static String strict(String script) {
-    return "set -eu\n" + script;
-  }
-
-  /** No scenario can reach the addresses in the cluster file. */
-  private static String[] inLab(List<String> arguments) {
-    return Stream.concat(
-            arguments.stream(),
-            arguments.getFirst().equals("lab") ? Stream.empty() : Stream.of("--lab"))
-        .toArray(String[]::new);
+  private List<NodeName> nodes() throws IOException {
+    return List.copyOf(cluster().nodes().keySet());
   }
 
   private Cluster cluster() throws IOException {
-    return switch (ClusterFile.parse("cluster.yaml", Files.readString(file))) {
+    return switch (ClusterFile.parse("cluster.yaml", Files.readString(file()))) {
       case ParseResult.Parsed(var parsed) -> parsed.cluster();
       case ParseResult.Rejected(var problems) -> throw new AssertionError(problems);
     };
   }
 
-  private String firstNode() throws IOException {
-    return cluster().nodes().firstEntry().getKey().text();
-  }
-
   @Override
-  public void close() {
-    program.cairn("lab", "down").exits(0);
+  public void close() throws IOException {
+    if (isKept) {
+      nodes().forEach(node -> program().cairn("lab", "power", "off", node.text()));
+    } else {
+      program().cairn("lab", "down").exits(0);
+    }
   }
 }

@@ -64,8 +64,8 @@ record Results(SortedMap<String, Row> rows) {
     return new Results(rows);
   }
 
-  Optional<Row> of(Scenario scenario) {
-    return Optional.ofNullable(rows.get(scenario.id()));
+  Optional<Row> of(String id) {
+    return Optional.ofNullable(rows.get(id));
   }
 
   Results with(Row row) {

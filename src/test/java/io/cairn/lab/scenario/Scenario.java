@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A scenario's file on one of its fixtures. */
@@ -25,5 +26,17 @@ record Scenario(ScenarioFile file, Fixture fixture) {
   /** As in {@code blackout on ha debian/13}. */
   String id() {
     return file.name() + " on " + fixture.text();
+  }
+
+  /** The packages under {@code io.cairn} that the scenario is about, as paths. */
+  List<String> packages() {
+    return file.header("covers").stream()
+        .flatMap(Pattern.compile(" +")::splitAsStream)
+        .map(name -> "/io/cairn/" + name.replace('.', '/') + "/")
+        .toList();
+  }
+
+  boolean covers(String path) {
+    return path.startsWith("src/main/") && packages().stream().anyMatch(path::contains);
   }
 }

@@ -16,15 +16,22 @@ import java.util.regex.Pattern;
 record ScenarioFile(
     String name, Map<String, List<String>> headers, Map<String, List<Line>> sections) {
   static final Path DIRECTORY = Path.of("scenarios");
+  static final Path FIXTURES = DIRECTORY.resolve("fixtures");
 
   /** The name of the statements before the first section. */
   static final String MAIN = "";
 
-  private static final Pattern HEADER = Pattern.compile("(fixture|proves|file): +(\\S.*)");
+  private static final Pattern HEADER = Pattern.compile("(fixture|proves|covers|file): +(\\S.*)");
   private static final Pattern SECTION = Pattern.compile("-- (\\S+) --");
 
+  private static final Pattern CONDITIONAL = Pattern.compile("(?s)\\[(\\S+)] +(.*)");
+
   /** A statement, with its file and line number. */
-  record Line(String place, Statement statement) {}
+  record Line(String place, Optional<String> condition, Statement statement) {
+    boolean appliesTo(Fixture fixture) {
+      return condition.map(fixture::meets).orElse(true);
+    }
+  }
 
   static ScenarioFile read(Path file) {
     try {
@@ -62,7 +69,11 @@ record ScenarioFile(
 
   private static Line line(String place, String text) {
     try {
-      return new Line(place, Statement.parse(text));
+      Matcher conditional = CONDITIONAL.matcher(text);
+      return conditional.matches()
+          ? new Line(
+              place, Optional.of(conditional.group(1)), Statement.parse(conditional.group(2)))
+          : new Line(place, Optional.empty(), Statement.parse(text));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(place + ": " + e.getMessage(), e);
     }

@@ -2,39 +2,30 @@ package io.cairn.lab.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.FixtureLab.Build;
 import io.cairn.provider.lab.local.LocalCommand;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the chosen scenarios, one fixture after the other, and records their results. */
 @Tag("lab")
 @Tag("scenarios")
 class ScenarioLabTest {
-  private final Optional<String> commit = cleanCommit();
-
-  private record Build(long seconds, String accelerator, String versions) {
-    static final Build FAILED = new Build(0, "unknown", "unknown");
-  }
+  private final Recorder recorder = new Recorder();
 
   @TestFactory
-  Stream<DynamicTest> scenarios(@TempDir Path directory) throws IOException {
+  Stream<DynamicTest> scenarios() throws IOException {
     Map<Fixture, List<Scenario>> byFixture =
         chosen().stream()
             .collect(
@@ -43,7 +34,7 @@ class ScenarioLabTest {
         .map(
             each ->
                 DynamicTest.dynamicTest(
-                    each.getKey().text(), () -> run(each.getKey(), each.getValue(), directory)));
+                    each.getKey().text(), () -> run(each.getKey(), each.getValue())));
   }
 
   private static List<Scenario> chosen() throws IOException {
@@ -52,73 +43,55 @@ class ScenarioLabTest {
         Scenario.all().stream().filter(each -> wanted.matcher(each.id()).find()).toList();
     assertThat(matching).as("the scenarios that match %s", wanted).isNotEmpty();
     String minutes = System.getProperty("cairn.stale", "");
-    return minutes.isEmpty()
-        ? matching
-        : new StaleScenarios(matching, Results.read())
-            .within(
-                Duration.ofMinutes(Long.parseLong(minutes)), Integer.getInteger("cairn.turn", 0));
+    if (minutes.isEmpty()) {
+      return matching;
+    }
+    StaleScenarios stale = new StaleScenarios(matching, Results.read());
+    Duration budget = Duration.ofMinutes(Long.parseLong(minutes));
+    Integer turn = Integer.getInteger("cairn.turn");
+    return turn == null ? stale.within(budget) : stale.forCi(budget, turn, changedFiles());
   }
 
-  private void run(Fixture fixture, List<Scenario> scenarios, Path directory) throws IOException {
-    try (FixtureLab lab = new FixtureLab(fixture, directory)) {
+  /** Of the last commits, since CI runs once for several. */
+  private static List<String> changedFiles() {
+    return LocalCommand.of("git", "log", "-10", "--name-only", "--format=")
+        .run(_ -> {})
+        .output()
+        .lines()
+        .toList();
+  }
+
+  private void run(Fixture fixture, List<Scenario> scenarios) throws IOException {
+    try (FixtureLab lab = new FixtureLab(fixture, Boolean.getBoolean("cairn.keep"))) {
       Build build = build(lab, scenarios);
-      SoftAssertions softly = new SoftAssertions();
+      List<String> failures = new ArrayList<>();
       for (Scenario scenario : scenarios) {
         Instant start = Instant.now();
-        int failures = softly.errorsCollected().size();
-        softly.check(() -> lab.play(scenario));
-        record(scenario, softly.errorsCollected().size() == failures, start, build);
+        try {
+          lab.play(scenario);
+          recorder.record(scenario.id(), true, start, build);
+        } catch (AssertionError e) {
+          System.out.println("failure: " + e.getMessage());
+          failures.add(e.toString());
+          recorder.record(scenario.id(), false, start, build);
+          lab.saveJournals(scenario.file().name());
+        }
       }
-      softly.assertAll();
+      assertThat(failures).isEmpty();
     }
   }
 
   private Build build(FixtureLab lab, List<Scenario> scenarios) throws IOException {
     Instant start = Instant.now();
     try {
-      lab.build();
-      return new Build(secondsSince(start), lab.accelerator(), lab.versions());
+      return lab.build();
     } catch (AssertionError e) {
+      System.out.println("failure: " + e.getMessage());
       for (Scenario scenario : scenarios) {
-        record(scenario, false, start, Build.FAILED);
+        recorder.record(scenario.id(), false, start, Build.UNKNOWN);
       }
+      lab.saveJournals("fixture");
       throw e;
     }
-  }
-
-  private void record(Scenario scenario, boolean hasPassed, Instant start, Build build)
-      throws IOException {
-    Results.Row row =
-        new Results.Row(
-            scenario.id(),
-            hasPassed,
-            commit.orElse("not recorded"),
-            LocalDate.now(ZoneOffset.UTC),
-            secondsSince(start),
-            build.seconds(),
-            build.accelerator(),
-            build.versions());
-    System.out.print("result: " + row.line());
-    if (commit.isPresent() && commit.equals(cleanCommit())) {
-      Results results = Results.read().with(row);
-      Files.writeString(Results.FILE, results.text());
-      Files.writeString(TestedPage.FILE, TestedPage.of(Scenario.all(), results));
-    }
-  }
-
-  private static long secondsSince(Instant start) {
-    return Duration.between(start, Instant.now()).toSeconds();
-  }
-
-  /** The commit, unless the code under test differs from that commit. */
-  private static Optional<String> cleanCommit() {
-    LocalCommand.Result git =
-        LocalCommand.of(
-                "sh",
-                "-c",
-                "[ -z \"$(git status --porcelain -- . ':!docs' \":!$0\")\" ] && git rev-parse --short=8 HEAD",
-                Results.FILE.toString())
-            .run(_ -> {});
-    return git.status() == 0 ? Optional.of(git.output().strip()) : Optional.empty();
   }
 }

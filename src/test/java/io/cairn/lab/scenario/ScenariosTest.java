@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cairn.Golden;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -43,12 +48,48 @@ class ScenariosTest {
   }
 
   @Test
+  void coveredPackagesExist() throws IOException {
+    for (Scenario scenario : Scenario.all()) {
+      assertThat(scenario.packages())
+          .allSatisfy(each -> assertThat(Path.of("src/main/java" + each)).isDirectory());
+    }
+  }
+
+  /** A mistyped condition would skip its statement silently. */
+  @Test
+  void everyStatementRunsOnSomeFixture() throws IOException {
+    Map<String, Boolean> isRun = new TreeMap<>();
+    for (Scenario scenario : Scenario.all()) {
+      Stream.of(scenario.file(), scenario.fixture().file())
+          .flatMap(file -> file.sections().values().stream())
+          .flatMap(List::stream)
+          .forEach(
+              line ->
+                  isRun.merge(
+                      line.place(), line.appliesTo(scenario.fixture()), Boolean::logicalOr));
+    }
+    assertThat(isRun.keySet()).filteredOn(place -> !isRun.getOrDefault(place, false)).isEmpty();
+  }
+
+  @Test
+  void readsAnOlderCairnWithQuotesAndATypedLine() {
+    assertThat(Command.parse(Split.of("cairn@e40a9e18 one 'two [2]' <<< a secret")))
+        .isEqualTo(
+            new Command.Cairn(
+                Optional.of("e40a9e18"), List.of("one", "two [2]"), Optional.of("a secret")));
+  }
+
+  @Test
   void readsAScriptOfSeveralLines() {
     assertThat(
             ScenarioFile.parse("a.txt", "# why\r\nexit 3 on a,b\r\n  one\r\n    two\r\n")
                 .section(ScenarioFile.MAIN))
         .containsExactly(
-            new ScenarioFile.Line("a.txt:2", new Statement.On(List.of("a", "b"), "one\n  two", 3)));
+            new ScenarioFile.Line(
+                "a.txt:2",
+                Optional.empty(),
+                new Statement.Run(
+                    new Command.On(List.of("a", "b"), "one\n  two"), OptionalInt.of(3))));
   }
 
   @Test
@@ -61,7 +102,24 @@ class ScenariosTest {
   void noLineIsIgnored() {
     List<String> words =
         List.of(
-            "cairn", "on", "exit", "1", "says", "edit", "=>", "(", "do", "until", "await", "--x");
+            "cairn",
+            "on",
+            "exit",
+            "1",
+            "says",
+            "edit",
+            "=>",
+            "(",
+            "do",
+            "until",
+            "await",
+            "--x",
+            "[a]",
+            "eventually",
+            "same",
+            "capture",
+            "<<<",
+            "'");
     Random random = new Random(1);
     for (int i = 0; i < 2000; i++) {
       String line =
@@ -83,7 +141,10 @@ class ScenariosTest {
   void choosesTheOldestPassesAndPaysForAFixtureOnce() {
     List<Scenario> all =
         Stream.of("new", "old", "failed")
-            .map(name -> new Scenario(ScenarioFile.parse(name, ""), new Fixture("f", "r")))
+            .map(
+                name ->
+                    new Scenario(
+                        ScenarioFile.parse(name, "covers: engine." + name), Fixture.parse("f r")))
             .toList();
     Results results =
         Results.parse(
@@ -95,7 +156,10 @@ class ScenariosTest {
             """);
     StaleScenarios stale = new StaleScenarios(all, results);
 
-    assertThat(stale.within(Duration.ofMinutes(11), 0)).containsExactly(all.get(2), all.get(1));
-    assertThat(stale.within(Duration.ZERO, 2)).containsExactly(all.get(0));
+    assertThat(stale.within(Duration.ofMinutes(11))).containsExactly(all.get(2), all.get(1));
+    assertThat(stale.forCi(Duration.ZERO, 2, List.of())).containsExactly(all.get(0));
+    assertThat(
+            stale.forCi(Duration.ZERO, 2, List.of("src/main/resources/io/cairn/engine/old/a.sh")))
+        .containsExactly(all.get(1));
   }
 }

@@ -13,16 +13,34 @@ record StaleScenarios(List<Scenario> all, Results results) {
   /** The estimate for a fixture or a scenario that has not passed. */
   private static final long UNKNOWN_SECONDS = 300;
 
+  /** First the scenarios that have not passed, then the oldest passes. */
+  List<Scenario> within(Duration budget) {
+    return fitting(oldestFirst(), budget);
+  }
+
   /**
-   * At least one scenario, and then all that fit.
+   * First the scenarios that cover a changed file. An untested one has no known duration, and is
+   * left to a run that can record its result.
    *
    * @param turn how many to skip; CI records nothing, and would always choose the same
    */
-  List<Scenario> within(Duration budget, int turn) {
-    List<Scenario> queue = new ArrayList<>(all);
-    queue.sort(
-        Comparator.comparing(each -> pass(each).map(Results.Row::date).orElse(LocalDate.MIN)));
+  List<Scenario> forCi(Duration budget, int turn, List<String> changedFiles) {
+    List<Scenario> queue = new ArrayList<>(oldestFirst());
+    queue.removeIf(each -> results.of(each.id()).isEmpty());
     Collections.rotate(queue, -turn);
+    queue.sort(Comparator.comparing(each -> changedFiles.stream().noneMatch(each::covers)));
+    return fitting(queue, budget);
+  }
+
+  private List<Scenario> oldestFirst() {
+    return all.stream()
+        .sorted(
+            Comparator.comparing(each -> pass(each).map(Results.Row::date).orElse(LocalDate.MIN)))
+        .toList();
+  }
+
+  /** At least one scenario, and then all that fit. */
+  private List<Scenario> fitting(List<Scenario> queue, Duration budget) {
     List<Scenario> chosen = new ArrayList<>();
     long left = budget.toSeconds();
     for (Scenario scenario : queue) {
@@ -39,6 +57,6 @@ record StaleScenarios(List<Scenario> all, Results results) {
   }
 
   private Optional<Results.Row> pass(Scenario scenario) {
-    return results.of(scenario).filter(Results.Row::hasPassed);
+    return results.of(scenario.id()).filter(Results.Row::hasPassed);
   }
 }

@@ -1,21 +1,32 @@
 package io.cairn.lab.scenario;
 
+import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /** One action or assertion of a scenario. */
 sealed interface Statement {
-  record Cairn(List<String> arguments, int exit) implements Statement {}
+  /** Without an exit code, any is accepted. */
+  record Run(Command command, OptionalInt exit) implements Statement {}
 
-  record On(List<String> nodes, String script, int exit) implements Statement {}
+  record Until(Command command) implements Statement {}
 
-  record Install(List<String> nodes, String program) implements Statement {}
+  record Same(Command command) implements Statement {}
 
-  record AwaitOn(String node, String script) implements Statement {}
+  record Output(Pattern pattern, boolean isExpected) implements Statement {
+    boolean holdsFor(String output) {
+      return pattern.matcher(output).find() == isExpected;
+    }
+  }
+
+  record Eventually(Output output) implements Statement {}
+
+  record Capture(String name, Pattern pattern) implements Statement {}
+
+  record Install(List<String> nodes, Path script) implements Statement {}
 
   record AwaitHealthy() implements Statement {}
-
-  record Output(Pattern pattern, boolean isExpected) implements Statement {}
 
   record Edit(String from, String to) implements Statement {}
 
@@ -35,46 +46,43 @@ sealed interface Statement {
     }
     Split verb = Split.of(text);
     return switch (verb.word()) {
-      case "exit" -> command(verb.next().next(), Integer.parseInt(verb.next().word()));
-      case "until" -> new AwaitOn(verb.next().word(), verb.next().rest());
-      case "says", "lacks" ->
-          new Output(Pattern.compile(verb.rest(), Pattern.MULTILINE), verb.word().equals("says"));
-      case "install" -> new Install(List.of(verb.next().word().split(",")), verb.next().rest());
+      case "exit" -> new Run(Command.parse(verb.next().next()), exit(verb.next().word()));
+      case "until" -> new Until(Command.parse(verb.next()));
+      case "same" -> new Same(Command.parse(verb.next()));
+      case "says", "lacks" -> output(verb);
+      case "eventually" -> new Eventually(output(verb.next()));
+      case "capture" -> new Capture(verb.next().word(), pattern(verb.next().rest()));
+      case "install" ->
+          new Install(
+              verb.next().list(), ScenarioFile.FIXTURES.resolve(verb.next().rest() + ".sh"));
       case "edit" -> edit(verb.rest());
       case "do" -> new Do(verb.rest());
       case "accept-backups" -> new AcceptBackups(verb.rest());
-      default -> command(verb, 0);
+      default -> new Run(Command.parse(verb), OptionalInt.of(0));
     };
   }
 
-  private static Statement command(Split verb, int exit) {
+  private static OptionalInt exit(String word) {
+    return word.equals("any") ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(word));
+  }
+
+  private static Output output(Split verb) {
     return switch (verb.word()) {
-      case "cairn" -> new Cairn(List.of(verb.rest().split("\\s+")), exit);
-      case "on" -> new On(List.of(verb.next().word().split(",")), verb.next().rest(), exit);
-      default -> throw new IllegalArgumentException("unknown command: " + verb.word());
+      case "says" -> new Output(pattern(verb.rest()), true);
+      case "lacks" -> new Output(pattern(verb.rest()), false);
+      default -> throw new IllegalArgumentException("expected says or lacks: " + verb.word());
     };
+  }
+
+  private static Pattern pattern(String text) {
+    return Pattern.compile(text, Pattern.MULTILINE);
   }
 
   private static Statement edit(String text) {
-    String[] parts = text.replace("\\n", "\n").split(" => ", -1);
+    String[] parts = text.replace("\\n", "\n").split(" =>( |\\z)", -1);
     if (parts.length != 2) {
       throw new IllegalArgumentException("expected: edit OLD => NEW");
     }
     return new Edit(parts[0], parts[1]);
-  }
-
-  /** A word, and the text after that word, which is never empty. */
-  record Split(String word, String rest) {
-    static Split of(String text) {
-      String[] parts = text.strip().split("\\s+", 2);
-      if (parts.length < 2) {
-        throw new IllegalArgumentException("an argument is missing after: " + text);
-      }
-      return new Split(parts[0], parts[1]);
-    }
-
-    Split next() {
-      return of(rest);
-    }
   }
 }

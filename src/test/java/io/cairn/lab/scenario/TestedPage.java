@@ -44,14 +44,14 @@ final class TestedPage {
             String.join(" ", scenario.file().header("proves")),
             scenario.fixture().text(),
             results
-                .of(scenario)
+                .of(scenario.id())
                 .map(row -> row.verdict() + " | " + row.date() + " | " + row.commit())
                 .orElse("untested | |"));
   }
 
   private static Optional<String> versions(Scenario scenario, Results results) {
     return results
-        .of(scenario)
+        .of(scenario.id())
         .map(
             row ->
                 "| %s | %s | %s |\n"
