@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** {@code ready} against the real servers of Debian's packages, on loopback. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class ReadyServersTest {
   private static final Result ANSWER = new Result(0, "");
 

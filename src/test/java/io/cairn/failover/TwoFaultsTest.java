@@ -3,10 +3,12 @@ package io.cairn.failover;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The part of the search that runs with every commit. */
+@Tag("slow")
 class TwoFaultsTest {
   @Test
   void noTwoFaultsBreakAnInvariant(@TempDir Path directory) throws IOException {

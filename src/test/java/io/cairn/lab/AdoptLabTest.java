@@ -11,6 +11,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.Node;
 import io.cairn.host.Host;
 import io.cairn.host.NodeLock;
+import io.cairn.lab.scenario.Proves;
 import io.cairn.survey.Recording;
 import io.cairn.survey.Surveyor;
 import java.io.IOException;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * under Cairn, and the release. With {@code -Dcairn.update=true} the surveys are recorded for
  * {@code AdoptionCasesTest} and {@code PlanCasesTest}.
  */
+@Proves("a hand-built pair is checked, handed over under a writing client, and released")
 @Tag("lab")
 @Tag("adopt")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
  * Backups to a third server, which is a twin as well: of a replicated file system over a volume, of
  * an ext4 directly on a volume, and of a Btrfs.
  */
+@Proves("backups and restores of ext4, Btrfs and a raw volume, through a move and a power cut")
 @Tag("lab")
 @Tag("backup")
 class BackupLabTest {

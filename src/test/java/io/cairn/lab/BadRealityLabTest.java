@@ -3,6 +3,7 @@ package io.cairn.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.lab.Program.Said;
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * message, an exit status other than 0, and nothing changed. Each test puts back what it did; the
  * last ones build the cluster and end it.
  */
+@Proves("preflight checks refuse unfit nodes, and change nothing")
 @Tag("lab")
 @Tag("reality")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * netplan, or with {@code -Dcairn.networkd=alone} only systemd-networkd. With {@code
  * -Dcairn.dhcp=true} node2 has its address from a stand-in for a DHCP client.
  */
+@Proves("DRBD runs over a VLAN on a bond, with ifupdown and netplan")
 @Tag("lab")
 @Tag("network")
 @ResourceLock(BondLabTest.FILE)

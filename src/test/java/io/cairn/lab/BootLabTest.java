@@ -3,6 +3,7 @@ package io.cairn.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cluster.ExamplesTest;
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Every example on every system: all nodes lose power at once, and come back through Debian's own
  * initramfs with everything where it was, without {@code apply}, and with nothing left to plan.
  */
+@Proves("the examples have their mounts and containers after a power cut of all nodes")
 @Tag("lab")
 @Tag("boot")
 class BootLabTest {

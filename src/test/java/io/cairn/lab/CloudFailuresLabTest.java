@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * Every command that changes the cloud fails once, and the same command of Cairn goes on. Nothing
  * is on the machines: whoever logs in is told that it works, and no more.
  */
+@Proves("an OpenStack change continues after each of its requests has failed once")
 @Tag("lab")
 @Tag("cloud")
 @ResourceLock("src/test/cloud")

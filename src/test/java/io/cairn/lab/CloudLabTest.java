@@ -3,6 +3,7 @@ package io.cairn.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * of the cloud are OpenStack's own; its hypervisors are none, so that twins with the same disks and
  * addresses stand in for the machines.
  */
+@Proves("examples/cloud.yaml is built against OpenStack's services")
 @Tag("lab")
 @Tag("cloud")
 @ResourceLock("src/test/cloud")

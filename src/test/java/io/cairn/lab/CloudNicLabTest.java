@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * A network is added to a running instance. A lab VM with netplan, configured as cloud-init does
  * it, stands in for the instance, and its blank second NIC for the attached port.
  */
+@Proves("a network is added to a running instance")
 @Tag("lab")
 @Tag("cloud")
 @ResourceLock("src/test/cloud")

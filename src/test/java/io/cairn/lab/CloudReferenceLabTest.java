@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * The cloud resources of the three reference systems in src/test/resources/cloud. Nothing runs in
  * the instances, so each command ends when it finds the nodes unreachable (NODE-01).
  */
+@Proves("the cloud resources of the A4 reference systems are created")
 @Tag("lab")
 @Tag("cloud")
 @ResourceLock("src/test/cloud")

@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The recipe for MariaDB in a container, from {@code lab up} to a client's query and login. */
+@Proves("the recipe for MariaDB in a container works, also after a move")
 @Tag("lab")
 @Tag("recipes")
 class ContainerLabTest {

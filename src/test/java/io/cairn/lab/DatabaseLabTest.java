@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
  * PostgreSQL from Debian's packages, as examples/database.yaml has it, and a client that writes to
  * its address from a third machine while the database moves, its nodes are upgraded, and one dies.
  */
+@Proves("PostgreSQL keeps its rows through a move, an upgrade and a manual failover")
 @Tag("lab")
 @Tag("services")
 class DatabaseLabTest {

@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,17 +13,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Each layer of the deep stack that can grow does so in turn, and every time one of the three nodes
- * loses power at one of its steps; node, step and moment come from the seed. As that takes minutes
- * each time, it only runs when asked for: {@code -Dcairn.cuts=20}, and {@code -Dcairn.seed=N} to
- * see one again.
+ * loses power at one of its steps; node, step and moment come from the seed. Use {@code
+ * -Dcairn.cuts=20} for more cuts, and {@code -Dcairn.seed=N} to see one again.
  */
+@Proves("each layer of a three-node stack grows although a node loses power")
 @Tag("lab")
-@Tag("volumes")
-@EnabledIfSystemProperty(named = "cairn.cuts", matches = "\\d+")
+@Tag("long")
 class DeepGrowthLabTest {
   private static final List<String> NODES = List.of("one", "two", "three");
   private static final List<String> GROW = List.of("DRBDLV1", "shop", "cachedlv", "vps", "pool");
@@ -45,7 +44,7 @@ class DeepGrowthLabTest {
     long seed = Long.getLong("cairn.seed", System.nanoTime());
     System.out.println("power cuts chosen by -Dcairn.seed=" + seed);
     Random random = new Random(seed);
-    int cuts = Integer.getInteger("cairn.cuts");
+    int cuts = Integer.getInteger("cairn.cuts", GROW.size());
     for (int cut = 1; cut <= cuts; cut++) {
       String layer = GROW.get((cut - 1) % GROW.size());
       String victim = NODES.get(random.nextInt(NODES.size()));

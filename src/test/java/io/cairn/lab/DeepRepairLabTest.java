@@ -2,20 +2,20 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * What befalls the deep stack on three nodes while it is in use: files are deleted and come back
  * from snapshots of either level, a thin pool fills, a hard disk, an SSD and then a whole server
- * are lost and replaced. Only when asked for, as it takes half an hour: {@code -Dcairn.long=true}.
+ * are lost and replaced.
  */
+@Proves("a three-node stack survives a full pool, and the replacement of disks and a server")
 @Tag("lab")
-@Tag("third")
-@EnabledIfSystemProperty(named = "cairn.long", matches = "true")
+@Tag("long")
 class DeepRepairLabTest {
   private static final String SUM = "sha256sum /srv/shop/data";
 

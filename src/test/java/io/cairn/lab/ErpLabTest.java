@@ -3,6 +3,7 @@ package io.cairn.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.lab.Program.Said;
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +23,9 @@ import org.junit.jupiter.api.TestMethodOrder;
  * examples/erp.yaml on stock kernels: built though Cairn is killed while it applies, moved,
  * restored from a snapshot, then a node that dies, a split brain, a power cut of both nodes, and
  * the end. The tests are the chapters of one story; after one that failed, the later ones fail at
- * once. Those of the gate tell a shorter one by themselves.
+ * once.
  */
+@Proves("containers survive a killed `apply`, moves, a manual failover and a split brain")
 @Tag("lab")
 @Tag("erp")
 @Order(1)
@@ -56,7 +58,6 @@ class ErpLabTest {
   }
 
   @Test
-  @Tag("gate")
   @Order(1)
   void convergesThoughKilledAtRandomPoints() throws IOException, InterruptedException {
     freshNodes();
@@ -91,7 +92,6 @@ class ErpLabTest {
   }
 
   @Test
-  @Tag("gate")
   @Order(2)
   void aSecondApplyHasNothingToDo() {
     assertThat(erp.program.cairn("apply", "--lab", "--yes").exits(0).text())
@@ -101,7 +101,6 @@ class ErpLabTest {
   }
 
   @Test
-  @Tag("gate")
   @Order(3)
   void movesThereAndBackWithTheDataIntact() {
     erp.inContainer(
@@ -136,7 +135,6 @@ class ErpLabTest {
   }
 
   @Test
-  @Tag("gate")
   @Order(5)
   void losesNoAcknowledgedRecordWhenANodeDies() throws IOException, InterruptedException {
     Path acknowledged = Files.createTempFile("cairn-acknowledged", ".txt");
@@ -177,7 +175,6 @@ class ErpLabTest {
   }
 
   @Test
-  @Tag("gate")
   @Order(6)
   void takesTheDeadNodeBackAndVerifiesClean() {
     erp.program.cairn("lab", "power", "on", "node1").exits(0);
@@ -185,7 +182,6 @@ class ErpLabTest {
     erp.everythingIsHealthy("node2", "node2");
     erp.program.cairn("verify", "r0", "--lab").exits(0);
     erp.program.cairn("move", "r0", "node1", "--lab").exits(0);
-    erp.program.cairn("move", "r1", "node2", "--lab");
     erp.everythingIsHealthy("node1", "node2");
     erp.program.cairn("plan", "--lab").exits(0);
     theEnd();

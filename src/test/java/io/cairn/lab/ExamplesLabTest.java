@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
  * The examples beside erp.yaml on stock kernels, each a story of its own: built until a new survey
  * finds nothing to do, operated, taken away. All on Debian 13.
  */
+@Proves("five examples are built and operated")
 @Tag("lab")
 @Tag("examples")
 class ExamplesLabTest {

@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Two servers whose disks an installer has laid out: Cairn builds there, and leaves the rest alone.
  */
+@Proves("layers are built beside an installer's arrays and volumes, which stay unchanged")
 @Tag("lab")
 @Tag("volumes")
 class ExistingLabTest {

@@ -2,19 +2,19 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * A partition and an array grow below DRBD, and both nodes lose power before DRBD is told: its
- * metadata are in the midst of a larger disk then. Only when asked for: {@code -Dcairn.long=true}.
+ * metadata are in the midst of a larger disk then.
  */
+@Proves("DRBD's metadata is found after a power cut during growth")
 @Tag("lab")
-@Tag("volumes")
-@EnabledIfSystemProperty(named = "cairn.long", matches = "true")
+@Tag("long")
 class FormerEndLabTest {
   private static final List<String> NODES = List.of("left", "right");
   private static final String HOLD =

@@ -3,6 +3,7 @@ package io.cairn.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.lab.Program.Said;
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * Clusters that an earlier Cairn has built are taken on: today's one finds nothing to do or names
  * what it improves, does that without stopping anything, and works with them.
  */
+@Proves("clusters of older versions are taken over")
 @Tag("lab")
 @Tag("former")
 class FormerVersionLabTest {

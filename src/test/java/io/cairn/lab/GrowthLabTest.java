@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * comes to its end though a node, whichever the seed brings, loses power in the middle. More cuts
  * with {@code -Dcairn.cuts=COUNT}.
  */
+@Proves("volumes under DRBD grow online although a node loses power")
 @Tag("lab")
 @Tag("volumes")
 class GrowthLabTest {

@@ -8,6 +8,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.QuiesceHooks;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
+import io.cairn.lab.scenario.Proves;
 import io.cairn.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A guest like Debian's cloud image in Cairn's own libvirt domain, emulated directly on this
  * computer: in a lab VM it would be emulated twice. Needs root.
  */
+@Proves("a guest like Debian's cloud image boots, freezes and shuts down under libvirt")
 @Tag("lab")
 @Tag("guest")
 class GuestLabTest {

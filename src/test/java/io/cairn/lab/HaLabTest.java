@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
  * Nobody is there when a node dies: Pacemaker cuts its power, and the other node takes over, while
  * a client writes through the moving address.
  */
+@Proves("failover with BMCs and no witness: drills, maintenance and alerts")
 @Tag("lab")
 @Tag("ha")
 class HaLabTest {

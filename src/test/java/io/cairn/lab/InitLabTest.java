@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two plain servers, the file that is proposed for them, and the first node that dies. */
+@Proves("the file that `init` proposes is built, and fails over")
 @Tag("lab")
 @Tag("twins")
 class InitLabTest {

@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * {@code -Dcairn.failover=automatic} it runs under Pacemaker. Each method but the first begins and
  * ends with a healthy cluster whose VM runs on host1.
  */
+@Proves("live migration, with outages while both nodes are primary")
 @Tag("lab")
 @Tag("migration")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node loses power while a change of its network waits for the confirmation. */
+@Proves("a power cut during an unconfirmed network change, with ifupdown")
 @Tag("lab")
 @Tag("network")
 @ResourceLock("src/test/resources/lab/network.yaml")

@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A server whose network is systemd-networkd's, with and without netplan: a change that nobody
  * confirms and a loss of power amid it, then the same change for good, and another loss of power.
  */
+@Proves("network changes and their rollback, with systemd-networkd and netplan")
 @Tag("lab")
 @Tag("network")
 @ResourceLock("src/test/resources/lab/network.yaml")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.failover.KernelTrace;
 import io.cairn.lab.Program.Said;
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Dcairn.bmcs=false} leaves only the watchdogs, and {@code -Dcairn.seed=N} begins the random
  * sequences at that seed.
  */
+@Proves("PostgreSQL keeps its writes through the drills and random sequences of outages")
 @Tag("lab")
 @Tag("outages")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -2,10 +2,12 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Both servers of examples/erp.yaml are lost; on blank ones everything comes back. */
+@Proves("a cluster is restored from its backups onto blank servers")
 @Tag("lab")
 @Tag("backup")
 class RebuildLabTest {

@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The recipes for MariaDB and Compose, from {@code lab up} to a client's request. */
+@Proves("the recipes for MariaDB and Compose work on either node")
 @Tag("lab")
 @Tag("recipes")
 class RecipesLabTest {

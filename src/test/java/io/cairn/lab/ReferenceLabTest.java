@@ -1,5 +1,6 @@
 package io.cairn.lab;
 
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -7,6 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The systems of examples/reference, each through its {@link ReferenceScenarios scenario}. */
+@Proves("each reference system passes its scenario")
 @Tag("lab")
 @Tag("reference")
 class ReferenceLabTest {

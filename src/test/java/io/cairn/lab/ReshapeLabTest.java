@@ -2,21 +2,18 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/**
- * An array with parity takes a further member, and the node loses power in the midst of that. Only
- * when asked for: {@code -Dcairn.long=true}.
- */
+/** An array with parity takes a further member, and the node loses power in the midst of that. */
+@Proves("a RAID 5 array takes another member although the node loses power")
 @Tag("lab")
-@Tag("arrays")
-@EnabledIfSystemProperty(named = "cairn.long", matches = "true")
+@Tag("long")
 class ReshapeLabTest {
   private static final String SUM = "sha256sum /srv/docs/data";
 

@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A service over two DRBD resources, under Pacemaker. */
+@Proves("two DRBD resources under one service move and fail over together")
 @Tag("lab")
 @Tag("services")
 class ResourceGroupLabTest {

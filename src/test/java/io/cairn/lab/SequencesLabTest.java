@@ -6,6 +6,7 @@ import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.failover.KernelTrace;
 import io.cairn.graph.ClusterName;
 import io.cairn.graph.NodeName;
+import io.cairn.lab.scenario.Proves;
 import io.cairn.provider.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Failures in a row, after which only one replica has all acknowledged writes. Each scenario starts
  * from one checkpoint, under a writing client.
  */
+@Proves("failures in a row lose no acknowledged write")
 @Tag("lab")
 @Tag("sequences")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import io.cairn.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
  * client. Each test continues with the lab of the one before, and first writes the files that it
  * needs, so it can be repeated by itself.
  */
+@Proves("a service's files are validated, applied and rolled back")
 @Tag("lab")
 @Tag("recipes")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import io.cairn.shell.Shell;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
  * Two nodes take over from each other by themselves, and never from their third copy, to which a
  * person gives the work.
  */
+@Proves("a pair fails over automatically, but never takes over from its third replica")
 @Tag("lab")
 @Tag("sites")
 class SitesLabTest {

@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * while the others follow, outlives the loss of one of the first two with every write that was
  * acknowledged, and the loss of both on the third.
  */
+@Proves("three replicas survive the loss of one node, and of two")
 @Tag("lab")
 @Tag("third")
 class ThirdCopyLabTest {

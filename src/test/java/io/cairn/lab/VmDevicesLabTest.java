@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * UEFI guests: web has two disks and two NICs, and solo is migrated live. Each counts its boots on
  * its disks; see guest/uefi.c. Each method continues where the one before has ended.
  */
+@Proves("VMs with UEFI, several disks and several NICs")
 @Tag("lab")
 @Tag("machines")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

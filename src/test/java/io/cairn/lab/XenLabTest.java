@@ -2,10 +2,12 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.lab.scenario.Proves;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A machine of Xen on a replicated disk, as examples/xen.yaml has it; see {@link Marks}. */
+@Proves("a Xen VM moves and fails over")
 @Tag("lab")
 @Tag("xen")
 class XenLabTest {

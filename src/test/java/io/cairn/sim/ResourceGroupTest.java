@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A service over two DRBD resources, with manual failover. */
+@Tag("slow")
 final class ResourceGroupTest {
   private static final String STORAGE =
       """

@@ -13,12 +13,14 @@ import io.cairn.operate.NodeReplacement;
 import io.cairn.plan.Planner;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The example cluster, simulated: applied, moved, taken over, destroyed, without trouble. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class SimulatedClusterTest {
   @Test
   void appliesTheExampleAndThenHasNothingToDo() {

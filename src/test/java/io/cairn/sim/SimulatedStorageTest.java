@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.operate.Apply;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Arrays and volumes, simulated: made, found again after a loss of power, destroyed. */
+@Tag("slow")
 final class SimulatedStorageTest {
   @Test
   void appliesTheStorageExampleAndThenHasNothingToDo() {

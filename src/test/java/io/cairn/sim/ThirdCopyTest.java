@@ -8,12 +8,14 @@ import io.cairn.operate.Destroy;
 import io.cairn.operate.Move;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Two simulated nodes and a third one far away, with a copy of its own. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class ThirdCopyTest {
   @Test
   void appliesMovesAndComesBack() {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** {@code cairn upgrade} on the example cluster; isolated, because it captures System.out. */
 @Isolated
 @Timeout(value = 10, unit = TimeUnit.MINUTES) // the command itself waits an hour for a node
+@Tag("slow")
 final class UpgradeTest {
   private static final String UPGRADE = "apt-get --quiet=2 upgrade";
 

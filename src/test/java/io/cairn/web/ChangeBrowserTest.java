@@ -8,10 +8,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A change in Chromium, on the simulated cluster. It leaves pictures in target/screenshots. */
+@Tag("slow")
 final class ChangeBrowserTest {
   private static final String MARKUP = "<img src=x onerror=alert(1)>";
 

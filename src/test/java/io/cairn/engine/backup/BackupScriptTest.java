@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The node's script with the real restic, on loop devices. Each case is a shell script whose first
  * line says what must happen; {@code node.sh} has the functions that it uses.
  */
+@Tag("slow")
 class BackupScriptTest {
   private static final Path CASES = Path.of("src/test/resources/cases/backup-script");
   private static final Path NODE = Path.of("src/test/resources/io/cairn/engine/backup/node.sh");

@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The events that the installed script derives from a node's states, each with its second. */
 @Timeout(120)
+@Tag("slow")
 class WatcherTest {
   private static final String SPLIT_BRAIN =
       """

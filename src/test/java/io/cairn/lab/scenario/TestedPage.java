@@ -23,6 +23,11 @@ final class TestedPage {
         | scenario | proves | fixture | result | date | commit |
         |---|---|---|---|---|---|
         %s
+        These scenarios are written in Java. "Untested" means that no complete run has been recorded.
+
+        | class | proves | result | date | commit |
+        |---|---|---|---|---|
+        %s
         The accelerator `tcg` is an emulated CPU.
 
         | fixture | accelerator | versions |
@@ -30,6 +35,13 @@ final class TestedPage {
         %s"""
         .formatted(
             scenarios.stream().map(each -> result(each, results)).collect(Collectors.joining()),
+            JavaScenario.claims().entrySet().stream()
+                .map(
+                    each ->
+                        "| %s | %s | %s |\n"
+                            .formatted(
+                                each.getKey(), each.getValue(), verdict(each.getKey(), results)))
+                .collect(Collectors.joining()),
             scenarios.stream()
                 .flatMap(each -> versions(each, results).stream())
                 .distinct()
@@ -43,10 +55,14 @@ final class TestedPage {
             scenario.file().name(),
             String.join(" ", scenario.file().header("proves")),
             scenario.fixture().text(),
-            results
-                .of(scenario.id())
-                .map(row -> row.verdict() + " | " + row.date() + " | " + row.commit())
-                .orElse("untested | |"));
+            verdict(scenario.id(), results));
+  }
+
+  private static String verdict(String id, Results results) {
+    return results
+        .of(id)
+        .map(row -> row.verdict() + " | " + row.date() + " | " + row.commit())
+        .orElse("untested | |");
   }
 
   private static Optional<String> versions(Scenario scenario, Results results) {

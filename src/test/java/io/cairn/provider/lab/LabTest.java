@@ -9,6 +9,7 @@ import io.cairn.graph.NodeName;
 import io.cairn.host.NodeLock;
 import io.cairn.host.ScriptOutcome;
 import io.cairn.host.SshHost;
+import io.cairn.lab.scenario.Proves;
 import io.cairn.provider.lab.ethernet.LinkState;
 import io.cairn.provider.lab.local.Processes;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The lab with real kernels; images come from, and stay in, the user's own cache. */
+@Proves("the lab itself: its VMs, links and disks")
 @Tag("lab")
 @Tag("twins")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

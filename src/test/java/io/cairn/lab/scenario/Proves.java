@@ -1,0 +1,15 @@
+package io.cairn.lab.scenario;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Lists a lab test in Java in docs/tested.md, and records its result. */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+@ExtendWith(JavaScenario.class)
+public @interface Proves {
+  String value();
+}
