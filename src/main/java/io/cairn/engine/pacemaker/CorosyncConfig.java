@@ -9,12 +9,18 @@ import io.cairn.graph.net.IpAddress;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The Corosync configuration (corosync.conf(5), votequorum(5)), the same on all nodes. */
 record CorosyncConfig(Members members) {
   static final String PATH = "/etc/corosync/corosync.conf";
 
-  private static final Pattern TIMES = Pattern.compile("(?m)^  (token|consensus): \\d+\n");
+  /** As with the default node-timeout. */
+  private static final int PING_MILLIS = 750;
+
+  private static final Pattern TIMES =
+      Pattern.compile(
+          "(?m)^  ((token|consensus): \\d+|interface \\{\n    linknumber: \\d+\n(    knet_ping_\\w+: \\d+\n)+  })\n");
 
   private static final Pattern NAME = Pattern.compile("(?m)^    name: (\\S+)$");
 
@@ -70,6 +76,30 @@ record CorosyncConfig(Members members) {
     return TIMES.matcher(text).replaceAll("");
   }
 
+  /**
+   * By default, knet pings a link four times per token timeout, and uses a restored link only after
+   * several replies (corosync.conf(5), knet_ping_interval and knet_pong_count). That would use up
+   * most of a long node-timeout. The ping timeout keeps its default, so no failure is detected
+   * later.
+   */
+  private String linkTimers() {
+    if (timing().tokenMillis() / 4 <= PING_MILLIS) {
+      return "";
+    }
+    return IntStream.range(0, members.links())
+        .mapToObj(
+            link ->
+                """
+              interface {
+                linknumber: %d
+                knet_ping_interval: %d
+                knet_ping_timeout: %d
+              }
+            """
+                    .formatted(link, PING_MILLIS, timing().effectiveTokenMillis() / 2))
+        .collect(Collectors.joining());
+  }
+
   ManagedFile file() {
     StringBuilder text =
         new StringBuilder(
@@ -82,7 +112,7 @@ record CorosyncConfig(Members members) {
               crypto_hash: sha256
               token: %d
               consensus: %d
-            }
+            %s}
 
             quorum {
               provider: corosync_votequorum
@@ -99,6 +129,7 @@ record CorosyncConfig(Members members) {
                     members.cluster().name(),
                     timing().tokenMillis(),
                     timing().consensusMillis(),
+                    linkTimers(),
                     quorum()));
     int number = 1;
     for (NodeName node : members.nodes()) {

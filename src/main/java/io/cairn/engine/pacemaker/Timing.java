@@ -35,7 +35,7 @@ record Timing(int nodeTimeout, int nodes) {
   }
 
   /** Corosync adds 650 ms for each node beyond two (corosync.conf(5), token_coefficient). */
-  private int effectiveTokenMillis() {
+  int effectiveTokenMillis() {
     return tokenMillis() + 650 * (nodes - 2);
   }
 
