@@ -79,7 +79,11 @@ record FixtureLab(Fixture fixture, boolean isKept) implements AutoCloseable {
   /** The next restore discards the state that would explain a failure. */
   void saveJournals(String name) throws IOException {
     for (NodeName node : nodes()) {
-      Path log = file().resolveSibling(name + "." + node + ".log");
+      Path log =
+          file()
+              .resolveSibling(
+                  String.join(" ", name, fixture.text(), node.text()).replaceAll("[ /]", "-")
+                      + ".log");
       program()
           .run(
               List.of(

@@ -20,28 +20,27 @@ final class Recorder {
   private final Optional<String> commit = cleanCommit();
 
   void record(String id, boolean hasPassed, Instant start, Build build) throws IOException {
+    Optional<String> tested = commit.filter(_ -> commit.equals(cleanCommit()));
     Results.Row row =
         new Results.Row(
             id,
             hasPassed,
-            commit.orElse("not recorded"),
+            tested.orElse("not recorded"),
             LocalDate.now(ZoneOffset.UTC),
             Duration.between(start, Instant.now()).toSeconds(),
             build.seconds(),
             build.accelerator(),
             build.versions());
     System.out.print("result: " + row.line());
-    write(row);
+    write(row, tested.isPresent());
   }
 
-  private void write(Results.Row row) throws IOException {
-    synchronized (Recorder.class) {
-      Files.writeString(REPORT, row.line(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-      if (commit.isPresent() && commit.equals(cleanCommit())) {
-        Results results = Results.read().with(row);
-        Files.writeString(Results.FILE, results.text());
-        Files.writeString(TestedPage.FILE, TestedPage.of(Scenario.all(), results));
-      }
+  private static synchronized void write(Results.Row row, boolean isRecorded) throws IOException {
+    Files.writeString(REPORT, row.line(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    if (isRecorded) {
+      Results results = Results.read().with(row);
+      Files.writeString(Results.FILE, results.text());
+      Files.writeString(TestedPage.FILE, TestedPage.of(Scenario.all(), results));
     }
   }
 
@@ -51,7 +50,11 @@ final class Recorder {
         LocalCommand.of(
                 "sh",
                 "-c",
-                "[ -z \"$(git status --porcelain -- . ':!docs' \":!$0\")\" ] && git rev-parse --short=8 HEAD",
+"""
+set -- . ':!docs' ":!$0"
+commit=${CAIRN_TEST_COMMIT:-HEAD}
+[ -z "$(git status --porcelain -- "$@")" ] && git diff --quiet "$commit" -- "$@" && git rev-parse --short=8 "$commit"
+""",
                 Results.FILE.toString())
             .run(_ -> {});
     return git.status() == 0 ? Optional.of(git.output().strip()) : Optional.empty();

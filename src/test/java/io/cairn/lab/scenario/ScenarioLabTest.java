@@ -70,7 +70,7 @@ class ScenarioLabTest {
         try {
           lab.play(scenario);
           recorder.record(scenario.id(), true, start, build);
-        } catch (AssertionError e) {
+        } catch (AssertionError | IOException | RuntimeException e) {
           System.out.println("failure: " + e.getMessage());
           failures.add(e.toString());
           recorder.record(scenario.id(), false, start, build);
@@ -85,7 +85,7 @@ class ScenarioLabTest {
     Instant start = Instant.now();
     try {
       return lab.build();
-    } catch (AssertionError e) {
+    } catch (AssertionError | IOException | RuntimeException e) {
       System.out.println("failure: " + e.getMessage());
       for (Scenario scenario : scenarios) {
         recorder.record(scenario.id(), false, start, Build.UNKNOWN);
