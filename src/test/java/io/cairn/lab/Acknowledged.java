@@ -3,7 +3,7 @@ package io.cairn.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What a client on the twin {@code client} was told is written: on each line of a file the number
+ * What a client on the lab VM {@code client} was told is written: on each line of a file the number
  * of a record, and when that was, in seconds since the epoch.
  */
 final class Acknowledged {

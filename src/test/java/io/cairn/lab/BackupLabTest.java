@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Backups to a third server, which is a twin as well: of a replicated file system over a volume, of
- * an ext4 directly on a volume, and of a Btrfs.
+ * Backups to a third server, which is a lab VM as well: of a replicated file system over a volume,
+ * of an ext4 directly on a volume, and of a Btrfs.
  */
 @Proves("backups and restores of ext4, Btrfs and a raw volume, through a move and a power cut")
 @Tag("lab")

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * From an empty cloud to a file system on two of its machines, by examples/cloud.yaml. The services
- * of the cloud are OpenStack's own; its hypervisors are none, so that twins with the same disks and
- * addresses stand in for the machines.
+ * of the cloud are OpenStack's own; its hypervisors are none, so that lab VMs with the same disks
+ * and addresses stand in for the machines.
  */
 @Proves("examples/cloud.yaml is built against OpenStack's services")
 @Tag("lab")
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class CloudLabTest {
   private static final List<String> NODES = List.of("web1", "web2");
 
-  private static final String TWINS = "lab: { system: debian/12, memory: 640M }\n";
+  private static final String LAB = "lab: { system: debian/12, memory: 640M }\n";
 
   private CloudBed bed = CloudBed.NONE;
 
@@ -59,10 +59,10 @@ class CloudLabTest {
         "'%s/bin/openstack' --os-cloud shop network create --tag cairn-shop cairn-shop"
             .formatted(bed.folder()));
 
-    // what twins boot from may have to be made first, and a new machine is waited for ten minutes
+    // what lab VMs boot from may have to be made first, and a new machine is waited for ten minutes
     Program ready =
         Program.of(
-            "ready.yaml", "cluster: inside\nnodes: { web1: { ssh: root@10.20.0.9 } }\n" + TWINS);
+            "ready.yaml", "cluster: inside\nnodes: { web1: { ssh: root@10.20.0.9 } }\n" + LAB);
     ready.cairn("lab", "up", "--no-apply").exits(0);
     ready.cairn("lab", "down").exits(0);
 
@@ -116,7 +116,7 @@ class CloudLabTest {
     }
   }
 
-  /** A twin for each server, as soon as the cloud has attached all volumes. */
+  /** A lab VM for each server, as soon as the cloud has attached all volumes. */
   private Program machines(Process apply, Path said) throws Exception {
     JsonNode volumes = bed.ask("volume list --long");
     while (volumes.size() < NODES.size()
@@ -137,7 +137,7 @@ class CloudLabTest {
         Program.of(
             "inside.yaml",
             "cluster: inside\nnodes:\n%snetworks: { lan: { subnet: 10.20.0.0/24, interface: eth0 } }\nlayers:\n%s%s"
-                .formatted(nodes, layers, TWINS));
+                .formatted(nodes, layers, LAB));
     inside.cairn("lab", "down").exits(0);
     inside.cairn("lab", "up", "--no-apply").exits(0);
     for (String node : NODES) {

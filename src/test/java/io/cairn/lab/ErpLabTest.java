@@ -22,8 +22,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 /**
  * examples/erp.yaml on stock kernels: built though Cairn is killed while it applies, moved,
  * restored from a snapshot, then a node that dies, a split brain, a power cut of both nodes, and
- * the end. The tests are the chapters of one story; after one that failed, the later ones fail at
- * once.
+ * the end. The tests are the chapters of one scenario; after one that failed, the later ones fail
+ * at once.
  */
 @Proves("containers survive a killed `apply`, moves, a manual failover and a split brain")
 @Tag("lab")
@@ -39,16 +39,16 @@ class ErpLabTest {
   private static final String STARTED = "  … ";
 
   private final Erp erp = new Erp();
-  private boolean storyGoesOn = true;
+  private boolean hasPassedSoFar = true;
 
   @BeforeEach
   void anEarlierChapterDidNotFail() {
-    assertThat(storyGoesOn).as("an earlier chapter failed; this one was not tried").isTrue();
-    storyGoesOn = false;
+    assertThat(hasPassedSoFar).as("an earlier chapter failed; this one was not tried").isTrue();
+    hasPassedSoFar = false;
   }
 
   private void theEnd() {
-    storyGoesOn = true;
+    hasPassedSoFar = true;
   }
 
   @AfterAll

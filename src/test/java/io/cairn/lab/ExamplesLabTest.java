@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The examples beside erp.yaml on stock kernels, each a story of its own: built until a new survey
- * finds nothing to do, operated, taken away. All on Debian 13.
+ * The examples beside erp.yaml on stock kernels, each a scenario of its own: built until a new
+ * survey finds nothing to do, operated, taken away. All on Debian 13.
  */
 @Proves("five examples are built and operated")
 @Tag("lab")

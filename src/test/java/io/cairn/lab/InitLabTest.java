@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two plain servers, the file that is proposed for them, and the first node that dies. */
 @Proves("the file that `init` proposes is built, and fails over")
 @Tag("lab")
-@Tag("twins")
+@Tag("lab-vms")
 class InitLabTest {
   @TempDir
   @SuppressWarnings("NullAway.Init")

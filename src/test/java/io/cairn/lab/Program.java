@@ -138,12 +138,12 @@ public final class Program {
     cairnUntil(said -> said.text().contains(cluster + ": healthy"), "status", "--lab");
   }
 
-  /** Runs a shell script on a twin. */
+  /** Runs a shell script on a lab VM. */
   public Said on(String node, String script) {
     return run(List.of("./cairn", "lab", "ssh", "-f", file, node, script));
   }
 
-  /** Has a twin write 16 MiB that nobody can guess; returns what sha256sum(1) says of them. */
+  /** Has a lab VM write 16 MiB that nobody can guess; returns what sha256sum(1) says of them. */
   String write(String node, String path) {
     return on(
             node,

@@ -43,7 +43,7 @@ final class Scenario implements AutoCloseable {
   private Cluster cluster;
   private Engines engines;
   private final World world;
-  private final List<String> story = new ArrayList<>();
+  private final List<String> transcript = new ArrayList<>();
   private final List<String> written = new ArrayList<>();
 
   Scenario(long seed, Cluster cluster, Engines engines) {
@@ -86,7 +86,7 @@ final class Scenario implements AutoCloseable {
     cairn.close();
     written.addAll(cairn.written());
     written.add(outcome.toString());
-    story.add(what + ": " + Story.brief(outcome));
+    transcript.add(what + ": " + Transcript.brief(outcome));
     return outcome;
   }
 
@@ -100,7 +100,7 @@ final class Scenario implements AutoCloseable {
             words);
     cairn.close();
     written.add(typed.toString());
-    story.add(String.join(" ", words) + ": " + typed);
+    transcript.add(String.join(" ", words) + ": " + typed);
     return typed;
   }
 
@@ -135,7 +135,7 @@ final class Scenario implements AutoCloseable {
 
   /** The file says this from now on; disks that it names were put in before. */
   void declare(String text, String what) {
-    story.add(what + ", so that the file says:\n    " + text.replace("\n", "\n    "));
+    transcript.add(what + ", so that the file says:\n    " + text.replace("\n", "\n    "));
     declare(cluster(text));
     world.furnish(cluster);
   }
@@ -228,7 +228,7 @@ final class Scenario implements AutoCloseable {
 
   /** A disk dies, and a blank one is in its place. */
   void replaceDisk(String node, String serial) {
-    story.add("the disk " + serial + " of " + node + " is replaced");
+    transcript.add("the disk " + serial + " of " + node + " is replaced");
     Server server = world.server(node);
     server.replace(server.disk(Hardware.BY_ID + serial).orElseThrow());
   }
@@ -370,7 +370,7 @@ final class Scenario implements AutoCloseable {
                 seed,
                 world.gaps(),
                 String.join("\n  ", world.faults().struck()),
-                String.join("\n  ", story),
+                String.join("\n  ", transcript),
                 String.join("\n  ", last(world.calls(), 25)),
                 String.join("\n  ", last(world.journal(), 15))));
   }

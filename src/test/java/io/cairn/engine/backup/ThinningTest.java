@@ -20,9 +20,9 @@ class ThinningTest {
     "works=false; thin_out; works=true; thin_out; thin_out, 2",
     "thin_out; day=2 ahead=9; thin_out, 1"
   })
-  void onceADayUnlessSomethingHasChanged(String story, int times, @TempDir Path folder)
+  void onceADayUnlessSomethingHasChanged(String script, int times, @TempDir Path folder)
       throws Exception {
-    assertThat(asked(story, folder)).hasContent("forget\n".repeat(times));
+    assertThat(asked(script, folder)).hasContent("forget\n".repeat(times));
   }
 
   @ParameterizedTest
@@ -36,7 +36,7 @@ class ThinningTest {
     "works=false; ! (back_up), backup open_place"
   })
   void aSecondBackupOfTheDayNeedsNoLookAndDeletesNothing(
-      String story, String calls, @TempDir Path folder) throws Exception {
+      String script, String calls, @TempDir Path folder) throws Exception {
     String first =
         """
         verb=run from=. run=. before='' at=02:00 now=9 last=0
@@ -47,10 +47,10 @@ class ThinningTest {
         read_files() { at_once backup; }
         back_up; : > made; : > asked
         """;
-    assertThat(asked(first + story, folder)).hasContent(calls.replace(' ', '\n'));
+    assertThat(asked(first + script, folder)).hasContent(calls.replace(' ', '\n'));
   }
 
-  private static Path asked(String story, Path folder) throws Exception {
+  private static Path asked(String script, Path folder) throws Exception {
     String around =
         """
         home=. run=. now=9 cluster=c layer=data tag=data to=there keep=much ahead='' day=1 works=true
@@ -64,7 +64,7 @@ class ThinningTest {
         at_once() { echo "$1" >> asked; "$works"; }
         """;
     ProcessBuilder shell =
-        new ProcessBuilder("sh", "-euc", BackupScript.part("backup.sh") + around + story);
+        new ProcessBuilder("sh", "-euc", BackupScript.part("backup.sh") + around + script);
     assertThat(shell.directory(folder.toFile()).start().waitFor()).isZero();
     return folder.resolve("asked");
   }

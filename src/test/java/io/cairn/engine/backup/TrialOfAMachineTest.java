@@ -49,7 +49,7 @@ class TrialOfAMachineTest {
     assertThat(folder.resolve("asked")).content().hasLineCount(2);
   }
 
-  private void run(String story) throws Exception {
+  private void run(String script) throws Exception {
     String around =
         """
         home=. run=. layer=vm from=device RESTIC_CACHE_DIR=./cache trial='cp "$copy" started'
@@ -62,7 +62,7 @@ class TrialOfAMachineTest {
         at_place() { echo "$*" >> asked; printf disk; }
         """;
     ProcessBuilder shell =
-        new ProcessBuilder("sh", "-euc", BackupScript.part("restore.sh") + around + story);
+        new ProcessBuilder("sh", "-euc", BackupScript.part("restore.sh") + around + script);
     assertThat(shell.directory(folder.toFile()).start().waitFor()).isZero();
   }
 }

@@ -71,10 +71,10 @@ class HoldTest {
     return "exec 9>> lock; flock 9; " + says.replace(NodeLock.LOCK, "lock") + "\n";
   }
 
-  private boolean isHeldAfter(String story) throws Exception {
+  private boolean isHeldAfter(String script) throws Exception {
     String tools = "let_go() { ! sh script let-go \"$(cat lock.holder)\" 9>&-; }\n";
     ProcessBuilder shell =
-        new ProcessBuilder("sh", "-ec", tools + story).directory(folder.toFile());
+        new ProcessBuilder("sh", "-ec", tools + script).directory(folder.toFile());
     shell.environment().put("PATH", folder + ":/usr/bin:/bin");
     assertThat(shell.start().waitFor()).isZero();
     return Files.exists(folder.resolve("held"));

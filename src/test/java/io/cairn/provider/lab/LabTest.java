@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The lab with real kernels; images come from, and stay in, the user's own cache. */
 @Proves("the lab itself: its VMs, links and disks")
 @Tag("lab")
-@Tag("twins")
+@Tag("lab-vms")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class LabTest {
   private static final List<String> DISKS =
@@ -97,7 +97,7 @@ final class LabTest {
 
   @Test
   void livesBesideAnotherThatHasTheSameNodesAndAddresses() {
-    Cluster cluster = Examples.twoNodes("lab-test-twin", Examples.small(Release.DEBIAN_13), DISKS);
+    Cluster cluster = Examples.twoNodes("lab-test-vm", Examples.small(Release.DEBIAN_13), DISKS);
     Lab lab = lab(cluster);
     Lab beside = beside();
     try {

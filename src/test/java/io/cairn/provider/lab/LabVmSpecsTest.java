@@ -18,23 +18,23 @@ import org.junit.jupiter.api.Test;
 final class LabVmSpecsTest {
   private static final String BY_ID = "/dev/disk/by-id/";
 
-  private static List<LabVmSpec> twins(String... disks) {
+  private static List<LabVmSpec> vms(String... disks) {
     return LabVmSpecs.of(Examples.twoNodes("erp", LabHints.NONE, List.of(disks)));
   }
 
   @Test
   void haveTheDisksNetworksAndAddressesOfTheFile() {
     String shown =
-        twins(BY_ID + "virtio-store1", BY_ID + "ata-WDC_WD40EFRX_WD-1", "/dev/sdb").stream()
+        vms(BY_ID + "virtio-store1", BY_ID + "ata-WDC_WD40EFRX_WD-1", "/dev/sdb").stream()
             .map(LabVmSpecsTest::describe)
             .collect(Collectors.joining());
-    Golden.check("lab/twins.txt", shown);
+    Golden.check("lab/vms.txt", shown);
   }
 
   /** Existing labs have stored this text, and are refused if it differs. */
   @Test
   void keepTheStoredDescription() {
-    assertThat(twins(BY_ID + "virtio-store1").getFirst().description())
+    assertThat(vms(BY_ID + "virtio-store1").getFirst().description())
         .startsWith("Twin[name=node1, number=0, memory=")
         .contains(
             "disks=[Disk[serial=store1, size=",
@@ -43,10 +43,10 @@ final class LabVmSpecsTest {
         .endsWith(", gateway=Optional[10.1.0.1]]]]");
   }
 
-  private static String describe(LabVmSpec twin) {
-    StringBuilder text = new StringBuilder(twin.name() + " memory " + twin.memory() + "\n");
-    twin.disks().forEach(disk -> text.append("  ").append(disk).append('\n'));
-    twin.cards().forEach(card -> text.append("  ").append(card).append('\n'));
+  private static String describe(LabVmSpec vm) {
+    StringBuilder text = new StringBuilder(vm.name() + " memory " + vm.memory() + "\n");
+    vm.disks().forEach(disk -> text.append("  ").append(disk).append('\n'));
+    vm.cards().forEach(card -> text.append("  ").append(card).append('\n'));
     return text.toString();
   }
 
@@ -103,13 +103,13 @@ final class LabVmSpecsTest {
 
   @Test
   void haveOneDiskForItsPartitions() {
-    LabVmSpec twin = twins(BY_ID + "virtio-store1-part1", BY_ID + "virtio-store1-part2").getFirst();
-    assertThat(twin.disks()).extracting(LabVmSpec.Disk::serial).containsExactly("store1");
+    LabVmSpec vm = vms(BY_ID + "virtio-store1-part1", BY_ID + "virtio-store1-part2").getFirst();
+    assertThat(vm.disks()).extracting(LabVmSpec.Disk::serial).containsExactly("store1");
   }
 
   @Test
   void refuseNamesThatTheKernelHandsOutAmongThem() {
-    assertThatThrownBy(() -> twins("/dev/vdb"))
+    assertThatThrownBy(() -> vms("/dev/vdb"))
         .isInstanceOf(LabFailure.class)
         .hasMessageContaining("/dev/vdb")
         .hasMessageContaining("/dev/disk/by-id/");
@@ -117,9 +117,9 @@ final class LabVmSpecsTest {
 
   @Test
   void becomeThemselvesByAScriptThatAShellAccepts() {
-    LabVmSpec twin = twins(BY_ID + "virtio-store1", BY_ID + "ata-WDC_WD40EFRX_WD-1").getFirst();
+    LabVmSpec vm = vms(BY_ID + "virtio-store1", BY_ID + "ata-WDC_WD40EFRX_WD-1").getFirst();
     FirstBootScripts personality =
-        new FirstBootScripts(twin, "0".repeat(32), "ssh-x KEY", "PRIVATE KEY", "f00d");
+        new FirstBootScripts(vm, "0".repeat(32), "ssh-x KEY", "PRIVATE KEY", "f00d");
     String script =
         personality.nicsExist() + "--\n" + personality.script() + "--\n" + personality.isDone();
     Golden.check("lab/personality.sh", script);
@@ -134,7 +134,7 @@ final class LabVmSpecsTest {
             new QemuMachine(image, Acceleration.EMULATION, LabVmSpecs.MEMORY),
             Path.of("/cache/image/state"));
     LabDirectory folder = new LabDirectory(Path.of("/state/labs/erp"), Path.of("/tmp/cairn-0"));
-    LabNode node = new LabNode(folder, twins(BY_ID + "virtio-store1").getFirst(), state);
+    LabNode node = new LabNode(folder, vms(BY_ID + "virtio-store1").getFirst(), state);
     Golden.check("lab/boot.args", String.join("\n", node.bootArguments(2222)) + "\n");
   }
 }

@@ -86,9 +86,9 @@ final class SerialShellTest {
   @Test
   void tellsWhatAScriptSaidThatFailed() {
     assertThatThrownBy(
-            () -> line.require("set -e\necho on its way\nls /nowhere\n", LIMIT, "make it a twin"))
+            () -> line.require("set -e\necho on its way\nls /nowhere\n", LIMIT, "make it a vm"))
         .isInstanceOf(LabFailure.class)
-        .hasMessageContaining("Could not make it a twin: exit status 2")
+        .hasMessageContaining("Could not make it a vm: exit status 2")
         .hasMessageContaining("on its way")
         .hasMessageContaining("/nowhere");
   }

@@ -16,8 +16,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.UnaryOperator;
 
-/** The twins of src/test/resources/lab/reality.yaml, and what is on them that must not change. */
-final class Reality {
+/**
+ * The lab VMs of src/test/resources/lab/preflight.yaml, and what is on them that must not change.
+ */
+final class PreflightLab {
   static final List<String> NODES = List.of("left", "right");
 
   // whatever a step of Cairn could leave: the disks' ends and signatures, what lies on them, files,
@@ -42,11 +44,11 @@ final class Reality {
   final Program program;
   private final Path file;
 
-  Reality() {
+  PreflightLab() {
     try {
-      directory = Files.createTempDirectory("cairn-reality");
-      file = directory.resolve("reality.yaml");
-      Files.copy(Path.of("src/test/resources/lab/reality.yaml"), file);
+      directory = Files.createTempDirectory("cairn-preflight");
+      file = directory.resolve("preflight.yaml");
+      Files.copy(Path.of("src/test/resources/lab/preflight.yaml"), file);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -73,10 +75,10 @@ final class Reality {
             .filter(path -> path.startsWith("/"))
             .map(Path::of)
             .orElse(Path.of(System.getenv().getOrDefault("HOME", "/root"), ".local", "state"));
-    return state.resolve("cairn/labs/reality").resolve(name);
+    return state.resolve("cairn/labs/preflight").resolve(name);
   }
 
-  /** Runs a script on a twin, over a connection that is kept for the next one. */
+  /** Runs a script on a lab VM, over a connection that is kept for the next one. */
   Said on(String node, String script) {
     List<String> argv = new ArrayList<>(List.of("ssh", "-F", labFile("ssh_config").toString()));
     // of the connection that is kept, nothing may hold on to the output of the command

@@ -27,23 +27,23 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Proves("preflight checks refuse unfit nodes, and change nothing")
 @Tag("lab")
-@Tag("reality")
+@Tag("preflight")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class BadRealityLabTest {
+class PreflightLabTest {
   // a test without an order comes before these
   private static final int BUILT = Order.DEFAULT + 10;
   private static final int LAST = Order.DEFAULT + 20;
 
-  private final Reality reality = new Reality();
+  private final PreflightLab preflight = new PreflightLab();
 
   @BeforeAll
   void twoBlankNodes() throws IOException {
-    reality.program.cairn("lab", "down").exits(0);
-    reality.program.cairn("lab", "up", "--no-apply").exits(0);
+    preflight.program.cairn("lab", "down").exits(0);
+    preflight.program.cairn("lab", "up", "--no-apply").exits(0);
     for (String script : List.of("provoke", "relieve")) {
       String text = Files.readString(Path.of("src/test/resources/lab/" + script));
-      reality
+      preflight
           .on("right", "cat > /root/" + script + " <<'END_OF_SCRIPT'\n" + text + "END_OF_SCRIPT")
           .exits(0);
     }
@@ -51,12 +51,12 @@ class BadRealityLabTest {
 
   @AfterAll
   void labDown() {
-    reality.program.cairn("lab", "down").exits(0);
+    preflight.program.cairn("lab", "down").exits(0);
   }
 
   @Test
   void disksMissing() {
-    reality.during(
+    preflight.during(
         "right",
         """
         : > /root/unbound
@@ -71,7 +71,7 @@ class BadRealityLabTest {
         while read -r card; do echo "$card" > /sys/bus/virtio/drivers/virtio_blk/bind; done < /root/unbound
         udevadm settle""",
         () ->
-            reality.isRefused(
+            preflight.isRefused(
                 "error DISK-01: Disk not found right: /dev/disk/by-id/virtio-halves: no such device",
                 "error DRBD-10: Disk not found r0 on right, /dev/disk/by-id/virtio-store: no block device of that name",
                 "error FS-01: Disk not found right: /dev/disk/by-id/virtio-local: no such device",
@@ -100,33 +100,33 @@ class BadRealityLabTest {
           """)
   void disksWithSomethingElse(
       String what, String partition, String resource, String fileSystem, String seen) {
-    reality.during(
+    preflight.during(
         "right",
         "sh /root/provoke "
             + what
             + " > /root/provoked 2>&1 < /dev/null || { cat /root/provoked; exit 1; }",
         "sh /root/relieve > /dev/null 2>&1",
-        () -> reality.isRefused(partition, resource, fileSystem, seen));
+        () -> preflight.isRefused(partition, resource, fileSystem, seen));
   }
 
   @Test
   void peersOfDifferentSize() {
     Program other =
-        reality.with(
+        preflight.with(
             text ->
                 text.replace(
                         "{ type: drbd, over: /dev/disk/by-id/virtio-store,",
                         "{ type: drbd, over: { left: /dev/disk/by-id/virtio-store, right: /dev/disk/by-id/virtio-halves },")
                     .replaceAll("(?m)^  (half|extra):.*\n", ""));
-    reality.isRefused(
+    preflight.isRefused(
         other,
-        Reality.NODES,
+        PreflightLab.NODES,
         "DRBD-15: Backing disks differ in size r0: left: 327680 sectors, right: 196608 sectors");
   }
 
   @Test
   void wrongHostKey() {
-    reality.whileFile(
+    preflight.whileFile(
         "known_hosts",
         known -> {
           String left =
@@ -134,29 +134,29 @@ class BadRealityLabTest {
           return left + "\n" + left.replaceFirst("left", "right") + "\n";
         },
         () -> {
-          reality.remember(List.of("left"));
-          Said said = reality.program.cairn("apply", "--lab", "--yes").exits(1);
-          Reality.isClear(
+          preflight.remember(List.of("left"));
+          Said said = preflight.program.cairn("apply", "--lab", "--yes").exits(1);
+          PreflightLab.isClear(
               said,
               "error NODE-14: Host key changed right: its host key has changed (now SHA256:",
               "This may be a different server, or a man-in-the-middle attack.",
               "ssh-keygen -f",
               "nothing was changed");
           assertThat(said.text()).doesNotContain("@@@");
-          reality.isAsBefore(List.of("left"));
+          preflight.isAsBefore(List.of("left"));
         });
   }
 
   @Test
   void loginOfAnotherThanRoot() {
-    reality.during(
+    preflight.during(
         "right",
         """
         useradd --create-home --groups sudo plain; echo plain:right | chpasswd
         cp -r /root/.ssh /home/plain/; chown -R plain /home/plain/.ssh""",
         "rm -f /etc/sudoers.d/cairn; userdel --force --remove plain",
         () ->
-            reality.whileFile(
+            preflight.whileFile(
                 "ssh_config",
                 config -> {
                   int right = config.indexOf("Host right");
@@ -167,32 +167,32 @@ class BadRealityLabTest {
   }
 
   private void becomesRootBySudo() {
-    reality.isRefused(
+    preflight.isRefused(
         "error NODE-17: sudo asks for a password right: sudo asks for a password there, and logged in as plain",
         "visudo -f /etc/sudoers.d/cairn",
         "plain ALL=(root) NOPASSWD: ALL");
-    Reality.isClear(
-        reality.program.typing("wrong\nright\n", "plan", "--lab").exits(2),
+    PreflightLab.isClear(
+        preflight.program.typing("wrong\nright\n", "plan", "--lab").exits(2),
         "Password of plain for sudo on the nodes:",
         "Not accepted on right. Password of plain on right:");
-    reality.on("right", "echo 'plain ALL=(root) NOPASSWD: ALL' > /etc/sudoers.d/cairn").exits(0);
-    reality.program.cairn("plan", "--lab").exits(2);
+    preflight.on("right", "echo 'plain ALL=(root) NOPASSWD: ALL' > /etc/sudoers.d/cairn").exits(0);
+    preflight.program.cairn("plan", "--lab").exits(2);
   }
 
   @Test
   void unsupportedSystem() {
-    reality.during(
+    preflight.during(
         "right",
         "cp --remove-destination /usr/lib/os-release /etc/os-release; sed -i 's/12/11/g; s/bookworm/bullseye/' /etc/os-release",
         "ln -sf ../usr/lib/os-release /etc/os-release",
         () ->
-            reality.isRefused(
+            preflight.isRefused(
                 "error NODE-03: Unsupported system right: Debian GNU/Linux 11 (bullseye) Expected: one of Debian 12, Debian 13, Ubuntu 24.04, Ubuntu 26.04"));
   }
 
   @Test
   void moduleMissing() {
-    reality.during(
+    preflight.during(
         "right",
         """
         file=$(modinfo --filename drbd); echo "$file" > /root/module
@@ -200,21 +200,21 @@ class BadRealityLabTest {
         mv "$file" /root/drbd.moved; depmod""",
         "mv /root/drbd.moved \"$(cat /root/module)\"; depmod",
         () ->
-            reality.isRefused(
+            preflight.isRefused(
                 "error DRBD-30: DRBD module is missing or not supported right: no drbd module for the running kernel",
                 "apt-get install linux-image-amd64"));
   }
 
   @Test
   void moduleForbidden() {
-    reality.during(
+    preflight.during(
         "right",
         """
         ! lsmod | grep -q '^drbd ' || modprobe -r drbd
         echo 'install drbd /bin/false' > /etc/modprobe.d/forbidden.conf""",
         "rm /etc/modprobe.d/forbidden.conf",
         () ->
-            reality.isRefused(
+            preflight.isRefused(
                 "error NODE-16: Kernel module disabled right: an 'install' line in modprobe.d(5) blocks drbd",
                 "grep -r '^install' /etc/modprobe.d"));
   }
@@ -222,7 +222,7 @@ class BadRealityLabTest {
   /** psmisc is taken out; first apt knows of other packages only, then of none and must ask. */
   @Test
   void packageNotInstallable() {
-    reality.during(
+    preflight.during(
         "right",
         """
         cp -a /var/lib/dpkg /root/dpkg
@@ -233,43 +233,45 @@ class BadRealityLabTest {
         tar --extract --file /root/psmisc.tar --directory /
         rm -rf /var/lib/dpkg; mv /root/dpkg /var/lib/dpkg; rm -f /var/lib/apt/lists/*_Packages""",
         () -> {
-          reality.on("right", "echo 'Package: other' > /var/lib/apt/lists/none_Packages").exits(0);
-          reality.isRefused(
+          preflight
+              .on("right", "echo 'Package: other' > /var/lib/apt/lists/none_Packages")
+              .exits(0);
+          preflight.isRefused(
               "error NODE-08: Package not installable right: apt has no installation candidate for psmisc",
               "apt-get update && apt-cache policy psmisc");
-          reality.on("right", "rm /var/lib/apt/lists/none_Packages").exits(0);
-          reality.remember(Reality.NODES);
-          Said said = reality.program.cairn("apply", "--lab", "--yes").exits(1);
-          Reality.isClear(
+          preflight.on("right", "rm /var/lib/apt/lists/none_Packages").exits(0);
+          preflight.remember(PreflightLab.NODES);
+          Said said = preflight.program.cairn("apply", "--lab", "--yes").exits(1);
+          PreflightLab.isClear(
               said,
               "failed right: Install psmisc",
               "Temporary failure resolving",
               "likely the node cannot resolve host names, or has no internet access");
-          reality.isAsBefore(Reality.NODES);
+          preflight.isAsBefore(PreflightLab.NODES);
         });
   }
 
   @Test
   void anotherName() {
-    reality.during(
+    preflight.during(
         "right",
         "hostname wrong",
         "hostname right",
         () ->
-            reality.isRefused(
+            preflight.isRefused(
                 "error NODE-04: Host name mismatch right: uname -n prints wrong Expected: right",
                 "hostnamectl set-hostname right"));
   }
 
   @Test
   void clocksApart() {
-    reality.during(
+    preflight.during(
         "right",
         "systemctl stop chrony; date --set='+1 hour'",
         "date --set='-1 hour'; systemctl start chrony",
         () ->
-            Reality.isClear(
-                reality.program.cairn("plan", "--lab").exits(2),
+            PreflightLab.isClear(
+                preflight.program.cairn("plan", "--lab").exits(2),
                 "warning NODE-05: Clock skew between nodes",
                 "Set the clock 3",
                 "s back, which affects all running services"));
@@ -277,12 +279,12 @@ class BadRealityLabTest {
 
   @Test
   void systemDiskFull() {
-    reality.during(
+    preflight.during(
         "right",
         "fallocate --length $(($(stat --file-system --format '%a*%S' /) - 20000000)) /fill",
         "rm /fill",
         () ->
-            reality.isRefused(
+            preflight.isRefused(
                 "error NODE-09: File system full right:/:",
                 "Expected: at least 64 MiB",
                 "apt-get clean"));
@@ -291,19 +293,19 @@ class BadRealityLabTest {
   @Test
   void addressNotInItsNetwork() {
     Program other =
-        reality.with(text -> text.replace("address: 10.7.254.2", "address: 10.7.253.2"));
+        preflight.with(text -> text.replace("address: 10.7.254.2", "address: 10.7.253.2"));
     Said said = other.cairn("apply", "--lab", "--yes").exits(1);
-    Reality.isClear(said, "10.7.253.2", "nothing was done");
+    PreflightLab.isClear(said, "10.7.253.2", "nothing was done");
   }
 
   @Test
   void unreadableFile() throws IOException {
-    Program other = reality.with(text -> text.replace("prefer:", "preffer:"));
-    Reality.isClear(
+    Program other = preflight.with(text -> text.replace("prefer:", "preffer:"));
+    PreflightLab.isClear(
         other.cairn("apply", "--lab", "--yes").exits(1), "preffer", "prefer", "nothing was done");
-    Path folder = Files.createDirectory(reality.directory.resolve("folder.yaml"));
+    Path folder = Files.createDirectory(preflight.directory.resolve("folder.yaml"));
     Program none = new Program(Path.of("").toAbsolutePath(), folder.toString());
-    Reality.isClear(none.cairn("apply", "--lab", "--yes").exits(1), "folder.yaml");
+    PreflightLab.isClear(none.cairn("apply", "--lab", "--yes").exits(1), "folder.yaml");
   }
 
   /** Twice, for the second time the timer has been used already; and sooner than in real life. */
@@ -311,7 +313,7 @@ class BadRealityLabTest {
   @Order(BUILT - 1)
   void networkThatNobodyConfirmsGoesBack() {
     String dropIn = "/etc/systemd/system/cairn-network-undo.timer.d";
-    reality.during(
+    preflight.during(
         "left",
         "mkdir "
             + dropIn
@@ -327,8 +329,8 @@ class BadRealityLabTest {
 
   private void goesBackAfterAKill() {
     try {
-      Path output = reality.directory.resolve("killed");
-      Process apply = reality.program.startCairn(output, "apply", "--lab", "--yes");
+      Path output = preflight.directory.resolve("killed");
+      Process apply = preflight.program.startCairn(output, "apply", "--lab", "--yes");
       while (!Files.readString(output).contains("✔ left network: Bring up")) {
         assertThat(apply.waitFor(20, TimeUnit.MILLISECONDS)).as(Files.readString(output)).isFalse();
       }
@@ -339,7 +341,7 @@ class BadRealityLabTest {
       Thread.currentThread().interrupt();
       throw new AssertionError(e);
     }
-    reality
+    preflight
         .on(
             "left",
             """
@@ -359,14 +361,14 @@ class BadRealityLabTest {
   @Order(BUILT)
   void stopsCleanlyAndGoesOn() throws IOException, InterruptedException {
     for (String signal : List.of("INT", "TERM")) {
-      Path output = reality.directory.resolve("interrupted." + signal);
-      Process apply = reality.program.startCairn(output, "apply", "--lab", "--yes");
+      Path output = preflight.directory.resolve("interrupted." + signal);
+      Process apply = preflight.program.startCairn(output, "apply", "--lab", "--yes");
       while (!Files.readString(output).contains("  … ")) {
         assertThat(apply.waitFor(50, TimeUnit.MILLISECONDS)).as(Files.readString(output)).isFalse();
       }
       if (signal.equals("INT")) {
-        Reality.isClear(
-            reality.program.cairn("apply", "--lab", "--yes").exits(1),
+        PreflightLab.isClear(
+            preflight.program.cairn("apply", "--lab", "--yes").exits(1),
             "error NODE-15: Node locked by another Cairn process left: another Cairn works on this node: cairn apply by",
             "nothing was changed");
       }
@@ -382,15 +384,15 @@ class BadRealityLabTest {
           .as("every step that was started has ended")
           .isEqualTo(said.lines().filter(line -> line.startsWith("  ✔ ")).count());
     }
-    reality.program.cairn("apply", "--lab", "--yes").exits(0);
-    assertThat(reality.program.cairn("apply", "--lab", "--yes").exits(0).text())
+    preflight.program.cairn("apply", "--lab", "--yes").exits(0);
+    assertThat(preflight.program.cairn("apply", "--lab", "--yes").exits(0).text())
         .contains("Nothing to do");
   }
 
   @Test
   @Order(BUILT + 1)
   void mendsWhatWasChangedByHandAndNothingElse() {
-    reality
+    preflight
         .on(
             "left",
             """
@@ -399,10 +401,10 @@ class BadRealityLabTest {
             cp /etc/hosts /root/hosts.changed
             systemctl stop chrony""")
         .exits(0);
-    Said plan = reality.program.cairn("plan", "--lab").exits(2);
-    Reality.isClear(plan, "Add all nodes to /etc/hosts", "Start chrony");
-    reality.program.cairn("apply", "--lab", "--yes").exits(0);
-    reality
+    Said plan = preflight.program.cairn("plan", "--lab").exits(2);
+    PreflightLab.isClear(plan, "Add all nodes to /etc/hosts", "Start chrony");
+    preflight.program.cairn("apply", "--lab", "--yes").exits(0);
+    preflight
         .on(
             "left",
             """
@@ -415,15 +417,15 @@ class BadRealityLabTest {
                 .map(line -> line + " || exit 1\n")
                 .reduce("", String::concat))
         .exits(0);
-    reality.program.cairn("plan", "--lab").exits(0);
+    preflight.program.cairn("plan", "--lab").exits(0);
   }
 
   @Test
   @Order(LAST)
   void nodeWithoutPower() {
-    reality.program.cairn("lab", "power", "off", "right").exits(0);
+    preflight.program.cairn("lab", "power", "off", "right").exits(0);
     // DRBD notices a silent peer only after its ping's time, and that is no doing of Cairn's
-    reality
+    preflight
         .on(
             "left",
             """
@@ -434,7 +436,7 @@ class BadRealityLabTest {
             done""")
         .exits(0);
     // what Btrfs still has to commit, and DRBD to note of it some seconds later, is none either
-    reality.during(
+    preflight.during(
         "left",
         """
         fsfreeze --freeze /srv/store
@@ -449,11 +451,11 @@ class BadRealityLabTest {
         done""",
         "fsfreeze --unfreeze /srv/store",
         () ->
-            reality.isRefused(
-                reality.program,
+            preflight.isRefused(
+                preflight.program,
                 List.of("left"),
                 "error NODE-01: Node unreachable right: ssh: connect to host",
                 "Cairn never assumes that an unreachable node is idle"));
-    assertThat(reality.program.cairn("status", "--lab").text()).contains("right");
+    assertThat(preflight.program.cairn("status", "--lab").text()).contains("right");
   }
 }

@@ -1,5 +1,5 @@
-# Two small servers on which everything is wrong that can be, one thing at a time: see BadRealityLabTest.
-cluster: reality
+# Two small servers on which everything is wrong that can be, one thing at a time: see PreflightLabTest.
+cluster: preflight
 
 nodes:
   left:  { ssh: root@10.7.0.5, address: 10.7.254.1 }

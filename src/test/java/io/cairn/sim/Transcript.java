@@ -8,10 +8,10 @@ import io.cairn.run.Runner;
 import java.util.List;
 
 /** What came of operations, in a line each, for whoever reads a failure. */
-final class Story {
+final class Transcript {
   private static final int LINE = 300;
 
-  private Story() {}
+  private Transcript() {}
 
   /** One line: what came of it, and the steps or findings in which it ended. */
   static String brief(Object outcome) {
