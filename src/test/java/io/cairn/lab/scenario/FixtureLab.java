@@ -3,6 +3,7 @@ package io.cairn.lab.scenario;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.ClusterName;
 import io.cairn.graph.NodeName;
 import io.cairn.lab.Program;
 import io.cairn.provider.lab.Lab;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32;
 
@@ -45,6 +47,20 @@ record FixtureLab(Fixture fixture, boolean isKept) implements AutoCloseable {
 
   Program program() {
     return new Program(Path.of("").toAbsolutePath(), file().toString(), LIMIT);
+  }
+
+  /**
+   * Not through {@code cairn lab ssh}, which would add the cluster file's warnings to the output.
+   */
+  Program.Said on(String node, String script) {
+    List<String> argv = new ArrayList<>(List.of("ssh"));
+    argv.addAll(lab().ssh(new NodeName(node)).arguments());
+    argv.addAll(List.of(node, script));
+    return program().run(argv);
+  }
+
+  private Lab lab() {
+    return Lab.ofUser(new ClusterName(fixture.cluster()), System.out::println);
   }
 
   Build build() throws IOException {
@@ -98,7 +114,7 @@ record FixtureLab(Fixture fixture, boolean isKept) implements AutoCloseable {
 
   /** In one instant: a node that outlived its peer would fence the peer, and so power it on. */
   void powerOffAll() throws IOException {
-    Lab lab = Lab.ofUser(cluster().name(), System.out::println);
+    Lab lab = lab();
     nodes().forEach(lab::pause);
     nodes().forEach(node -> lab.power(node, Power.OFF));
   }
@@ -140,7 +156,7 @@ record FixtureLab(Fixture fixture, boolean isKept) implements AutoCloseable {
   }
 
   private String onFirstNode(String script) throws IOException {
-    return program().on(nodes().getFirst().text(), script).exits(0).text().strip();
+    return on(nodes().getFirst().text(), script).exits(0).text().strip();
   }
 
   private List<NodeName> nodes() throws IOException {

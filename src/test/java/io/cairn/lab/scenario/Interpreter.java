@@ -98,7 +98,7 @@ final class Interpreter {
         switch (run.command()) {
           case Command.Cairn cairn -> List.of(cairn(cairn));
           case Command.On(var nodes, var script) ->
-              nodes.stream().map(node -> program.on(node, "set -eu\n" + expand(script))).toList();
+              nodes.stream().map(node -> lab.on(node, "set -eu\n" + expand(script))).toList();
         };
     run.exit().ifPresent(exit -> replies.forEach(reply -> reply.exits(exit)));
     lastRun = Optional.of(run);
@@ -126,7 +126,7 @@ final class Interpreter {
             .formatted(
                 Shell.quote(Files.readString(script)),
                 script.getFileName().toString().replace(".sh", ""));
-    nodes.forEach(node -> program.on(node, command).exits(0));
+    nodes.forEach(node -> lab.on(node, command).exits(0));
   }
 
   private String expand(String text) {
