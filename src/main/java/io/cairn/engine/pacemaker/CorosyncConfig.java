@@ -18,9 +18,12 @@ record CorosyncConfig(Members members) {
   /** As with the default node-timeout. */
   private static final int PING_MILLIS = 750;
 
+  /** As with the default node-timeout: 3000 / 4.2 * 0.8 - 10 (corosync, exec/totemconfig.c). */
+  private static final int HOLD_MILLIS = 561;
+
   private static final Pattern TIMES =
       Pattern.compile(
-          "(?m)^  ((token|consensus): \\d+|interface \\{\n    linknumber: \\d+\n(    knet_ping_\\w+: \\d+\n)+  })\n");
+          "(?m)^  ((token|consensus|hold): \\d+|interface \\{\n    linknumber: \\d+\n(    knet_ping_\\w+: \\d+\n)+  })\n");
 
   private static final Pattern NAME = Pattern.compile("(?m)^    name: (\\S+)$");
 
@@ -76,6 +79,19 @@ record CorosyncConfig(Members members) {
     return TIMES.matcher(text).replaceAll("");
   }
 
+  private boolean hasLongTimeout() {
+    return timing().tokenMillis() / 4 > PING_MILLIS;
+  }
+
+  /**
+   * By default, an idle node holds the token for a fifth of its own timeout (corosync.conf(5),
+   * hold). The nodes change one at a time, and one that has a much shorter timeout would declare
+   * the token lost.
+   */
+  private String hold() {
+    return hasLongTimeout() ? "  hold: " + HOLD_MILLIS + "\n" : "";
+  }
+
   /**
    * By default, knet pings a link four times per token timeout, and uses a restored link only after
    * several replies (corosync.conf(5), knet_ping_interval and knet_pong_count). That would use up
@@ -83,7 +99,7 @@ record CorosyncConfig(Members members) {
    * later.
    */
   private String linkTimers() {
-    if (timing().tokenMillis() / 4 <= PING_MILLIS) {
+    if (!hasLongTimeout()) {
       return "";
     }
     return IntStream.range(0, members.links())
@@ -129,7 +145,7 @@ record CorosyncConfig(Members members) {
                     members.cluster().name(),
                     timing().tokenMillis(),
                     timing().consensusMillis(),
-                    linkTimers(),
+                    hold() + linkTimers(),
                     quorum()));
     int number = 1;
     for (NodeName node : members.nodes()) {
