@@ -4,6 +4,8 @@ new=@kept@.new
 rm -rf "$new" @kept@
 mkdir -p "$new/files"
 chmod 700 "$new"
+## cp --archive --parents of coreutils 9.1 (Debian 12) looks for the parents in the working directory
+cd /
 for path in /etc/drbd.conf /etc/drbd.d /etc/corosync/corosync.conf /etc/fstab /etc/lvm/lvmlocal.conf; do
   [ ! -e "$path" ] || cp -a --parents "$path" "$new/files"
 done
