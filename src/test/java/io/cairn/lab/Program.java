@@ -96,19 +96,26 @@ public final class Program {
 
   /** Runs {@code cairn COMMAND... -f FILE}. */
   public Said cairn(String... command) {
+    return run(commandLine(command));
+  }
+
+  /** The words of {@code cairn COMMAND... -f FILE}. */
+  public List<String> commandLine(String... command) {
     List<String> argv = new ArrayList<>(List.of("./cairn"));
     argv.addAll(List.of(command));
     argv.addAll(List.of("-f", file));
-    return run(argv);
+    return argv;
   }
 
   /** Runs {@code cairn COMMAND... -f FILE} at a terminal where somebody types that. */
-  public Said typing(String keys, String... command) {
-    List<String> argv = new ArrayList<>(List.of("./cairn"));
-    argv.addAll(List.of(command));
-    argv.addAll(List.of("-f", file));
+  Said typing(String keys, String... command) {
+    return run(atTerminal(keys, commandLine(command)));
+  }
+
+  /** Wraps a command so that it has a terminal, where those keys are typed. */
+  public static List<String> atTerminal(String keys, List<String> argv) {
     String typed = "printf '%s' \"$1\" | script --quiet --return --command \"$2\" /dev/null";
-    return run(List.of("sh", "-c", typed, "sh", keys, Shell.join(argv)));
+    return List.of("sh", "-c", typed, "sh", keys, Shell.join(argv));
   }
 
   /**
@@ -179,7 +186,7 @@ public final class Program {
   }
 
   /** Starts a command with both outputs into a file. */
-  Process start(List<String> argv, Path output) throws IOException {
+  public Process start(List<String> argv, Path output) throws IOException {
     return new ProcessBuilder(argv)
         .directory(directory.toFile())
         .redirectErrorStream(true)
@@ -205,9 +212,8 @@ public final class Program {
    * the tests were started in the background of a script, which ignores it for all below.
    */
   Process startCairn(Path output, String... command) throws IOException {
-    List<String> argv = new ArrayList<>(List.of("env", "--default-signal=INT", "./cairn"));
-    argv.addAll(List.of(command));
-    argv.addAll(List.of("-f", file));
+    List<String> argv = new ArrayList<>(List.of("env", "--default-signal=INT"));
+    argv.addAll(commandLine(command));
     return start(argv, output);
   }
 }

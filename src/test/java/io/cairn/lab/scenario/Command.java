@@ -21,7 +21,13 @@ sealed interface Command {
 
   record On(List<String> nodes, String script) implements Command {}
 
+  /** A shell script on this computer, in the directory of the cluster file. */
+  record Local(String script) implements Command {}
+
   static Command parse(Split verb) {
+    if (verb.word().equals("local")) {
+      return new Local(verb.rest());
+    }
     if (verb.word().equals("on")) {
       return new On(verb.next().list(), verb.next().rest());
     }

@@ -27,7 +27,7 @@ record FixtureLab(Fixture fixture, boolean isKept) implements AutoCloseable {
   static final Path DIRECTORY = Path.of("target/scenarios").toAbsolutePath();
 
   /** For each command, and each wait. */
-  private static final Duration LIMIT = Duration.ofMinutes(20);
+  static final Duration LIMIT = Duration.ofMinutes(20);
 
   private static final String VERSIONS =
       """
@@ -42,7 +42,11 @@ record FixtureLab(Fixture fixture, boolean isKept) implements AutoCloseable {
   }
 
   Path file() {
-    return DIRECTORY.resolve(fixture.name()).resolve("cluster.yaml");
+    return directory().resolve("files/cluster.yaml");
+  }
+
+  private Path directory() {
+    return DIRECTORY.resolve(fixture.name());
   }
 
   Program program() {
@@ -52,11 +56,29 @@ record FixtureLab(Fixture fixture, boolean isKept) implements AutoCloseable {
   /**
    * Not through {@code cairn lab ssh}, which would add the cluster file's warnings to the output.
    */
-  Program.Said on(String node, String script) {
+  List<String> ssh(String node, String script) {
     List<String> argv = new ArrayList<>(List.of("ssh"));
     argv.addAll(lab().ssh(new NodeName(node)).arguments());
     argv.addAll(List.of(node, script));
-    return program().run(argv);
+    return argv;
+  }
+
+  Program.Said on(String node, String script) {
+    return program().run(ssh(node, script));
+  }
+
+  List<String> local(String script) {
+    return List.of(
+        "env",
+        "--chdir=" + file().getParent(),
+        "SOURCE=" + Path.of("").toAbsolutePath(),
+        "sh",
+        "-euc",
+        script);
+  }
+
+  private void runLocally(String script) {
+    program().run(local(script)).exits(0);
   }
 
   private Lab lab() {
@@ -65,16 +87,17 @@ record FixtureLab(Fixture fixture, boolean isKept) implements AutoCloseable {
 
   Build build() throws IOException {
     Files.createDirectories(file().getParent());
+    runLocally("find . -mindepth 1 -delete");
     Files.writeString(file(), fixture.clusterFile());
-    Path facts = file().resolveSibling(checkpoint());
+    Path facts = directory().resolve(checkpoint());
     if (!isKept
         || !Files.exists(facts)
         || !program().cairn("lab", "status").text().contains(checkpoint())) {
       Instant start = Instant.now();
       program().cairn("lab", "down").exits(0);
-      new Interpreter(this).run(fixture.file().section(ScenarioFile.MAIN));
+      Interpreter.run(this, fixture.file());
       program().cairn("lab", "save", checkpoint()).exits(0);
-      Files.writeString(savedFile(), Files.readString(file()));
+      runLocally("rm -rf ../saved; cp -a . ../saved");
       long seconds = Duration.between(start, Instant.now()).toSeconds();
       Files.write(facts, List.of(Long.toString(seconds), accelerator(), onFirstNode(VERSIONS)));
     }
@@ -83,12 +106,12 @@ record FixtureLab(Fixture fixture, boolean isKept) implements AutoCloseable {
   }
 
   void play(Scenario scenario) throws IOException {
-    Files.writeString(file(), Files.readString(savedFile()));
+    restoreFiles();
     program().cairn("lab", "restore", checkpoint()).exits(0);
     try {
-      new Interpreter(this).run(scenario.file().section(ScenarioFile.MAIN));
+      Interpreter.run(this, scenario.file());
     } finally {
-      Files.writeString(file(), Files.readString(savedFile()));
+      restoreFiles();
     }
   }
 
@@ -96,8 +119,8 @@ record FixtureLab(Fixture fixture, boolean isKept) implements AutoCloseable {
   void saveJournals(String name) throws IOException {
     for (NodeName node : nodes()) {
       Path log =
-          file()
-              .resolveSibling(
+          directory()
+              .resolve(
                   String.join(" ", name, fixture.text(), node.text()).replaceAll("[ /]", "-")
                       + ".log");
       program()
@@ -144,8 +167,8 @@ record FixtureLab(Fixture fixture, boolean isKept) implements AutoCloseable {
     return text.toString();
   }
 
-  private Path savedFile() {
-    return file().resolveSibling("saved.yaml");
+  private void restoreFiles() {
+    runLocally("find . -mindepth 1 -delete; cp -a ../saved/. .");
   }
 
   /**

@@ -9,12 +9,14 @@ import io.cairn.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,38 +27,66 @@ import java.util.stream.Stream;
 final class Interpreter {
   private static final Pattern VARIABLE = Pattern.compile("\\{\\{(\\w+)}}");
 
+  private static final Set<String> WITHOUT_LAB_OPTION = Set.of("lab", "check");
+
   private final Fixture fixture;
   private final FixtureLab lab;
   private final Program program;
   private final Map<String, String> variables = new HashMap<>();
   private Optional<Statement.Run> lastRun = Optional.empty();
+  private final List<Background> started = new ArrayList<>();
   private String output = "";
 
-  Interpreter(FixtureLab lab) {
+  private Interpreter(FixtureLab lab) {
     this.fixture = lab.fixture();
     this.lab = lab;
     this.program = lab.program();
   }
 
-  void run(List<ScenarioFile.Line> lines) {
+  static void run(FixtureLab lab, ScenarioFile file) throws IOException {
+    Interpreter interpreter = new Interpreter(lab);
+    try {
+      interpreter.run(file.section(ScenarioFile.MAIN));
+    } finally {
+      for (Background command : interpreter.started) {
+        command.close();
+      }
+    }
+  }
+
+  private void run(List<ScenarioFile.Line> lines) {
     for (ScenarioFile.Line line : lines) {
       try {
         if (line.appliesTo(fixture)) {
           run(line.statement());
         }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new AssertionError(line.place() + ": interrupted", e);
       } catch (AssertionError | IOException | RuntimeException e) {
         throw new AssertionError(line.place() + ": " + e.getMessage(), e);
       }
     }
   }
 
-  private void run(Statement statement) throws IOException {
+  private void run(Statement statement) throws IOException, InterruptedException {
     switch (statement) {
       case Statement.Run run -> execute(run);
       case Statement.Until(var command) ->
           await(
               new Statement.Run(command, OptionalInt.empty()),
               replies -> replies.stream().allMatch(reply -> reply.exit() == 0));
+      case Statement.Start(var command) -> {
+        List<List<String>> lines = commandLines(command);
+        assertThat(lines).as("the nodes of a background command").hasSize(1);
+        started.add(Background.start(version(command), lines.getFirst()));
+      }
+      case Statement.AwaitOutput(var pattern) -> output = started.getLast().awaitOutput(pattern);
+      case Statement.AwaitExit(var exit) -> {
+        Said reply = started.getLast().awaitExit();
+        exit.ifPresent(reply::exits);
+        output = reply.text();
+      }
       case Statement.Same(var command) -> {
         List<String> texts =
             execute(new Statement.Run(command, OptionalInt.of(0))).stream()
@@ -95,29 +125,39 @@ final class Interpreter {
 
   private List<Said> execute(Statement.Run run) {
     List<Said> replies =
-        switch (run.command()) {
-          case Command.Cairn cairn -> List.of(cairn(cairn));
-          case Command.On(var nodes, var script) ->
-              nodes.stream().map(node -> lab.on(node, "set -eu\n" + expand(script))).toList();
-        };
+        commandLines(run.command()).stream().map(version(run.command())::run).toList();
     run.exit().ifPresent(exit -> replies.forEach(reply -> reply.exits(exit)));
     lastRun = Optional.of(run);
     output = replies.stream().map(Said::text).collect(Collectors.joining());
     return replies;
   }
 
-  private Said cairn(Command.Cairn cairn) {
+  private Program version(Command command) {
+    return command instanceof Command.Cairn cairn
+        ? cairn.commit().map(program::atCommit).orElse(program)
+        : program;
+  }
+
+  private List<List<String>> commandLines(Command command) {
+    return switch (command) {
+      case Command.Cairn cairn -> List.of(commandLine(cairn));
+      case Command.On(var nodes, var script) ->
+          nodes.stream().map(node -> lab.ssh(node, "set -eu\n" + expand(script))).toList();
+      case Command.Local(var script) -> List.of(lab.local(expand(script)));
+    };
+  }
+
+  private List<String> commandLine(Command.Cairn cairn) {
     // with --lab, no scenario can reach the addresses in the cluster file
-    String[] arguments =
-        Stream.concat(
-                cairn.arguments().stream().map(this::expand),
-                cairn.arguments().getFirst().equals("lab") ? Stream.empty() : Stream.of("--lab"))
-            .toArray(String[]::new);
-    Program version = cairn.commit().map(program::atCommit).orElse(program);
-    return cairn
-        .typed()
-        .map(line -> version.typing(expand(line) + "\n", arguments))
-        .orElseGet(() -> version.cairn(arguments));
+    List<String> argv =
+        program.commandLine(
+            Stream.concat(
+                    cairn.arguments().stream().map(this::expand),
+                    WITHOUT_LAB_OPTION.contains(cairn.arguments().getFirst())
+                        ? Stream.empty()
+                        : Stream.of("--lab"))
+                .toArray(String[]::new));
+    return cairn.typed().map(line -> Program.atTerminal(expand(line) + "\n", argv)).orElse(argv);
   }
 
   private void install(List<String> nodes, Path script) throws IOException {

@@ -31,7 +31,9 @@ class ScenariosTest {
     for (Scenario scenario : Scenario.all()) {
       Fixture fixture = scenario.fixture();
       assertThat(fixture.clusterFile()).contains("system: " + fixture.release());
-      assertThat(ids).contains("blackout on " + fixture.text());
+      if (fixture.file().sections().containsKey("write")) {
+        assertThat(ids).contains("blackout on " + fixture.text());
+      }
     }
   }
 
@@ -40,7 +42,8 @@ class ScenariosTest {
     for (Scenario scenario : Scenario.all()) {
       assertThat(scenario.file().sections()).containsOnlyKeys(ScenarioFile.MAIN);
       for (ScenarioFile.Line line : scenario.file().section(ScenarioFile.MAIN)) {
-        if (line.statement() instanceof Statement.Do(var section)) {
+        if (line.statement() instanceof Statement.Do(var section)
+            && line.appliesTo(scenario.fixture())) {
           assertThat(scenario.fixture().file().section(section)).as(line.place()).isNotEmpty();
         }
       }
@@ -117,6 +120,9 @@ class ScenariosTest {
             "[a]",
             "eventually",
             "same",
+            "start",
+            "output",
+            "local",
             "capture",
             "<<<",
             "'");

@@ -12,6 +12,13 @@ sealed interface Statement {
 
   record Until(Command command) implements Statement {}
 
+  /** Runs in the background; a scenario has one such command at a time. */
+  record Start(Command command) implements Statement {}
+
+  record AwaitOutput(Pattern pattern) implements Statement {}
+
+  record AwaitExit(OptionalInt exit) implements Statement {}
+
   record Same(Command command) implements Statement {}
 
   record Output(Pattern pattern, boolean isExpected) implements Statement {
@@ -48,6 +55,8 @@ sealed interface Statement {
     return switch (verb.word()) {
       case "exit" -> new Run(Command.parse(verb.next().next()), exit(verb.next().word()));
       case "until" -> new Until(Command.parse(verb.next()));
+      case "start" -> new Start(Command.parse(verb.next()));
+      case "await" -> await(verb.next());
       case "same" -> new Same(Command.parse(verb.next()));
       case "says", "lacks" -> output(verb);
       case "eventually" -> new Eventually(output(verb.next()));
@@ -59,6 +68,15 @@ sealed interface Statement {
       case "do" -> new Do(verb.rest());
       case "accept-backups" -> new AcceptBackups(verb.rest());
       default -> new Run(Command.parse(verb), OptionalInt.of(0));
+    };
+  }
+
+  private static Statement await(Split event) {
+    return switch (event.word()) {
+      case "output" -> new AwaitOutput(pattern(event.rest()));
+      case "exit" -> new AwaitExit(exit(event.rest()));
+      default ->
+          throw new IllegalArgumentException("expected healthy, output or exit: " + event.word());
     };
   }
 
