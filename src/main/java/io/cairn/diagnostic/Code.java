@@ -179,6 +179,8 @@ public enum Code implements MessageCode {
   HA_OUTDATED_SETUP("HA-22", "Automatic failover needs an update"),
   HA_CIB_UNSAVED("HA-23", "Pacemaker does not save its configuration"),
   HA_WITNESS_UNCONFIRMED("HA-24", "The connection to the witness is not confirmed yet"),
+  HA_NO_FAILOVER("HA-25", "Pacemaker would not fail over"),
+  HA_PINNED("HA-26", "A manual move or ban has left a constraint"),
 
   KVM_RUNS_TWICE("KVM-01", "Virtual machine runs on two nodes"),
   KVM_DISK_NOT_BLANK("KVM-02", "Disk of a virtual machine contains other data"),
@@ -325,6 +327,7 @@ public enum Code implements MessageCode {
   SERVICE_FILE_HAS_NO_PLACE("SERVICE-04", "A configuration file has no place on the node"),
   SERVICE_PACKAGES_DIFFER("SERVICE-05", "A service's packages differ between nodes"),
   SERVICE_CONFIGURATION_DIFFERS("SERVICE-06", "A service's configuration differs between nodes"),
+  SERVICE_OTHER_DATABASE("SERVICE-07", "A standby would start another PostgreSQL cluster"),
 
   SNAP_FAILED("SNAP-01", "Scheduled snapshot failed"),
   SNAP_OVERDUE("SNAP-02", "No snapshot for three periods"),

@@ -1,9 +1,11 @@
 package io.cairn.engine;
 
+import io.cairn.diagnostic.Finding;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import java.util.List;
+import java.util.Optional;
 
 /** An engine whose layers are started and stopped when a stack changes its node. */
 public interface Activatable extends LayerEngine {
@@ -12,4 +14,12 @@ public interface Activatable extends LayerEngine {
 
   /** Stops, unmounts or demotes the layer; the layers above are stopped already. */
   List<Step> stop(Layer layer, NodeName node, Context context);
+
+  /**
+   * The reason why the layer must not be moved to that node, such as older data that it would serve
+   * there.
+   */
+  default Optional<Finding> startObstacle(Layer layer, NodeName node, Context context) {
+    return Optional.empty();
+  }
 }

@@ -1,5 +1,7 @@
 package io.cairn.operate;
 
+import io.cairn.diagnostic.Finding;
+import io.cairn.engine.Activatable;
 import io.cairn.engine.Context;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The planned move of a DRBD resource, with everything over it, to another of its nodes. */
 public final class Move {
@@ -165,6 +168,12 @@ public final class Move {
                 + " is not an online member of the Pacemaker cluster: nothing would monitor the resource there.",
             "If the node has just booted, wait until it has joined. Otherwise 'cairn apply' starts Pacemaker.");
       }
+      Optional<Finding> obstacle = obstacle(context, shift);
+      if (obstacle.isPresent()) {
+        Finding found = obstacle.get();
+        return new Prospect.Impossible(
+            "%s: %s. %s".formatted(found.code(), found.seen(), found.why()), found.correction());
+      }
       Optional<LayerState> target = state(context, shift.resource(), shift.to());
       if (target.isEmpty() || target.get().health() != Health.OK) {
         return new Prospect.Impossible(
@@ -197,6 +206,20 @@ public final class Move {
             .map(guard -> guardFirstStep(plan, to, guard))
             .orElse(plan);
     return new Prospect.Possible(base, from, to, shifts, guarded, vm);
+  }
+
+  private static Optional<Finding> obstacle(Context context, ResourceRelocation shift) {
+    Stream<Finding> ofLayers =
+        context.cluster().upFrom(shift.resource()).stream()
+            .flatMap(
+                layer ->
+                    context.engines().of(layer) instanceof Activatable engine
+                        ? engine.startObstacle(layer, shift.to(), context).stream()
+                        : Stream.empty());
+    return Stream.concat(
+            PacemakerOperations.moveObstacle(shift.resource(), shift.to(), context).stream(),
+            ofLayers)
+        .findFirst();
   }
 
   private static Plan guardFirstStep(Plan plan, NodeName node, Guard guard) {

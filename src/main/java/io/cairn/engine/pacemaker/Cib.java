@@ -41,7 +41,7 @@ record Cib(Members members, OperationTimeouts limits) {
   }
 
   /** The resource that Pacemaker places; a clone for a dual-primary resource. */
-  private static String placed(Layer.Drbd resource) {
+  static String placed(Layer.Drbd resource) {
     return resource.isShared() ? id(resource) + "-both" : id(resource);
   }
 

@@ -87,10 +87,13 @@ public record CibElement(
     return ours;
   }
 
+  boolean isOurs() {
+    return attribute("id").startsWith(OURS) || attribute("id").startsWith(OURS_FIXED);
+  }
+
   private void gather(SequencedMap<String, String> ours) {
-    String id = attributes.getOrDefault("id", "");
-    if (id.startsWith(OURS) || id.startsWith(OURS_FIXED)) {
-      ours.put(id, tag + " " + new TreeMap<>(attributes));
+    if (isOurs()) {
+      ours.put(attribute("id"), tag + " " + new TreeMap<>(attributes));
     }
     inner.forEach(each -> each.gather(ours));
   }

@@ -3,6 +3,7 @@ package io.cairn.engine.pacemaker;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
 import io.cairn.engine.Measured;
+import io.cairn.engine.Measured.Measurement;
 import io.cairn.engine.NodeLifecycle;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.fact.Probe;
@@ -35,6 +36,7 @@ public final class PacemakerEngine implements NodeLifecycle, Measured {
       return members.witness().filter(node::equals).map(_ -> Qdevice.PROBE).stream().toList();
     }
     List<Probe> probes = new ArrayList<>(PacemakerFacts.probes());
+    probes.add(SimulatedFailure.PROBE);
     probes.add(Probe.file(CorosyncConfig.PATH));
     probes.add(Probe.file(Scripts.SETTINGS));
     Scripts.fixed(members).forEach(file -> probes.add(file.probe()));

@@ -270,14 +270,19 @@ record PacemakerFacts(
         .anyMatch(set -> set.attributes().getOrDefault("id", "").startsWith("hold-"));
   }
 
-  /** Whether the CIB is known, and lacks watchdog fencing. */
+  /**
+   * Whether the CIB is known, and lacks watchdog fencing. The administrator's own value may
+   * override Cairn's.
+   */
   boolean ignoresWatchdogs() {
-    return configuration.stream()
-        .anyMatch(
-            all ->
-                all.all("nvpair").stream()
-                    .noneMatch(
-                        pair -> "stonith-watchdog-timeout".equals(pair.attributes().get("name"))));
+    List<String> timeouts =
+        configuration.stream()
+            .flatMap(all -> all.all("nvpair").stream())
+            .filter(pair -> pair.attribute("name").equals("stonith-watchdog-timeout"))
+            .map(pair -> pair.attribute("value"))
+            .toList();
+    return configuration.isPresent()
+        && (timeouts.isEmpty() || timeouts.stream().anyMatch(value -> value.matches("0+[a-z]*")));
   }
 
   /** The value of one of Cairn's cluster options. */

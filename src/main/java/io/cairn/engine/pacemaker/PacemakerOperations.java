@@ -1,5 +1,6 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.step.Command;
@@ -99,6 +100,15 @@ public final class PacemakerOperations {
         .filter(other -> seen(other, context).filter(PacemakerFacts::reachesWitness).isEmpty())
         .map(other -> other + " is not connected to the witness " + witness.get())
         .findFirst();
+  }
+
+  /**
+   * The administrator's constraint with which Pacemaker would undo a move, or stop the resource.
+   */
+  public static Optional<Finding> moveObstacle(Layer.Drbd resource, NodeName to, Context context) {
+    return seen(to, context)
+        .filter(PacemakerFacts::decides)
+        .flatMap(seen -> new PlacementRules(context, resource, seen).moveObstacle());
   }
 
   /** Whether the node's only problem is that it is in standby. */

@@ -73,13 +73,23 @@ record PacemakerRules(Context context, Members members) {
       findings.add(
           Finding.warning(Code.HA_WATCHDOG_DISABLED)
               .at(Location.of(node))
-              .saw("no stonith-watchdog-timeout", "watchdog fencing")
+              .saw("stonith-watchdog-timeout is unset or 0", "watchdog fencing")
               .because(
                   "A node that fails together with its BMC cannot be fenced.",
-                  "cairn apply sets it, as its last step."));
+                  "cairn apply sets it, as its last step. Delete any entry of your own for that option."));
     }
     findings.addAll(new OutageRules(context, members, node, seen).all());
     seen.failures().forEach(failure -> findings.add(failed(failure, seen.isGivenUp(failure))));
+    for (Layer.Drbd resource : members.resources()) {
+      PlacementRules placement = new PlacementRules(context, resource, seen);
+      placement.pinned().ifPresent(findings::add);
+      // the other findings name their causes better; during a lease, the node attributes come and
+      // go
+      if (trouble(findings).isEmpty()) {
+        (seen.isHeld() ? placement.moveObstacle() : placement.noFailover())
+            .ifPresent(findings::add);
+      }
+    }
     return findings;
   }
 

@@ -45,10 +45,7 @@ final class DpkgWrapper {
   /** Whether the node can be the standby of a service with a file system. */
   static boolean isOn(NodeName node, Cluster cluster) {
     return ServiceProbes.only(cluster.bottomUpOn(node)).stream()
-        .anyMatch(
-            layer ->
-                !Units.startsAtBoot(layer, cluster)
-                    && !ServiceUnit.mounts(layer, cluster).isEmpty());
+        .anyMatch(layer -> ServiceUnit.hasMovingData(layer, cluster));
   }
 
   static Optional<Step> install(NodeName node, NodeFacts facts, Cluster cluster) {

@@ -80,6 +80,7 @@ public final class ServiceEngine implements Activatable, Workload, NodeLifecycle
       ServiceRestoreCheck.install(node, facts).ifPresent(steps::add);
     }
     DpkgWrapper.install(node, facts, context.cluster()).ifPresent(steps::add);
+    PostgresqlGuard.install(node, facts, context.cluster()).ifPresent(steps::add);
     Set<String> created = new HashSet<>();
     for (Layer.Service layer : ServiceProbes.only(context.cluster().bottomUpOn(node))) {
       if (!ServiceFacts.of(layer, facts).missing().isEmpty()) {
@@ -114,6 +115,11 @@ public final class ServiceEngine implements Activatable, Workload, NodeLifecycle
   public List<Step> start(Layer layer, NodeName node, Context context) {
     return List.of(
         new ServicePlanner(service(layer), node, context).start("the service does not run"));
+  }
+
+  @Override
+  public Optional<Finding> startObstacle(Layer layer, NodeName node, Context context) {
+    return new PostgresqlClusters(service(layer), context).finding(node);
   }
 
   @Override

@@ -274,6 +274,7 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
         .mark(PlanSymbol.DESTROY)
         .effect(Effect.DISRUPTIVE)
         .runs(Command.script(new ServiceTriggers(layer, cluster()).release()))
+        .runs(PostgresqlGuard.removal(layer, node, cluster()))
         .runs(
             Command.script(
                 """

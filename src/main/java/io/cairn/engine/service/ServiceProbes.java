@@ -37,6 +37,9 @@ final class ServiceProbes {
     if (DpkgWrapper.isOn(node, cluster)) {
       DpkgWrapper.FILES.forEach(file -> probes.add(file.probe()));
     }
+    if (PostgresqlGuard.isOn(node, cluster)) {
+      PostgresqlGuard.FILES.forEach(file -> probes.add(file.probe()));
+    }
     return List.copyOf(probes);
   }
 
@@ -52,13 +55,16 @@ final class ServiceProbes {
             .map(ReadyState::probe)
             .orElseGet(
                 () ->
-                    "[ \"$active\" != active ] || { [ -z \"$(%s)\" ]; } > /dev/null 2>&1 || echo 'silent yes'\n"
-                        .formatted(MemberUnits.dead(Shell.quote(layer.unit())))));
+                    "[ \"$active\" != active ] || { [ -z \"$(%s)\" ] && ! { %s; }; } > /dev/null 2>&1 || echo 'silent yes'\n"
+                        .formatted(
+                            MemberUnits.dead(Shell.quote(layer.unit())),
+                            MemberUnits.onlyFailed(Shell.quote(layer.unit())))));
     if (!Units.startsAtBoot(layer, cluster)) {
       script.append(new ServiceTriggers(layer, cluster).probe());
     }
     script.append(new Listeners(layer, cluster).probe());
     script.append(Drift.probe(layer));
+    script.append(PostgresqlClusters.probe(layer, cluster));
     script.append(Ids.probe(layer, ServiceUnit.mounts(layer, cluster)));
     return script.toString();
   }

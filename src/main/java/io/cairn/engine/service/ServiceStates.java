@@ -24,7 +24,10 @@ record ServiceStates(Layer.Service layer, Context context) {
             node ->
                 on(
                     node,
-                    findings.stream().filter(finding -> finding.location().isOn(node)).toList()))
+                    Stream.concat(
+                            findings.stream().filter(finding -> finding.location().isOn(node)),
+                            new PostgresqlClusters(layer, context).finding(node).stream())
+                        .toList()))
         .toList();
   }
 

@@ -44,4 +44,9 @@ final class ServiceUnit {
         .map(Layer.FileSystem.class::cast)
         .toList();
   }
+
+  /** Whether the service has a file system that a standby does not mount. */
+  static boolean hasMovingData(Layer.Service layer, Cluster cluster) {
+    return !Units.startsAtBoot(layer, cluster) && !mounts(layer, cluster).isEmpty();
+  }
 }

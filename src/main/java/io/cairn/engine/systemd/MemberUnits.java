@@ -34,4 +34,18 @@ public final class MemberUnits {
         done"""
         .formatted(of(unit));
   }
+
+  /**
+   * Shell that succeeds if the umbrella unit never came up: a member has failed, none runs, and the
+   * unit has no process of its own.
+   *
+   * @param unit a shell word for the umbrella unit
+   */
+  public static String onlyFailed(String unit) {
+    return """
+        members=$(%s) && [ -n "$members" ] && systemctl is-active -- $members |
+          awk '/^(activ|reloading)/ { up = 1 } /^failed/ { failed = 1 } END { exit up || !failed }' &&
+          [ "$(systemctl show --property=MainPID --value -- %s)" = 0 ]"""
+        .formatted(of(unit), unit);
+  }
 }

@@ -3,7 +3,7 @@
 command -v cibadmin > /dev/null && cib=$(timeout 20 cibadmin --query 2> /dev/null) || exit 0
 # the administrator's own entries may contain passwords
 printf '%s\n' "$cib" | sed -n -E '
-  /<nvpair /{ / id="(cairn[-_]|hold-)/!s/ value="[^"]*"/ value="***"/; }
+  /<nvpair /{ / id="(cairn[-_]|hold-)| name="stonith-watchdog-timeout"/!s/ value="[^"]*"/ value="***"/; }
   /^  <configuration>$/,/^  <\/configuration>$/p'
 
 read_epoch() { case $1 in *' epoch="'*) epoch=${1#*' epoch="'}; epoch=${epoch%%'"'*} ;; *) epoch=0 ;; esac; }

@@ -16,8 +16,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +70,46 @@ class DecisionsTest {
     Guard guard = new CorosyncConfig(members).fitsTheLinks(members.nodes().getFirst());
     String script = "ping() { echo '%s'; }\n%s".formatted(said, guard.test().shown());
     assertThat(new ProcessBuilder("sh", "-euc", script).start().waitFor()).isEqualTo(exit);
+  }
+
+  /**
+   * The real probe, after an administrator's command; the tools work on a file (cibadmin(8),
+   * CIB_file).
+   */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+      true                                                                  |
+      crm_resource --ban --resource cairn-r0 --node b                       | no other node would run r0
+      crm_attribute --node b --name maintenance --update true               | no other node would run r0
+      crm_attribute --name symmetric-cluster --update false                 |
+      crm_attribute --name stonith-enabled --update false                   | would not fence
+      crm_resource -r cairn-r0 --meta -p target-role -v Stopped             | no other node would run r0
+      crm_resource -r cairn-r0 --meta -p maintenance -v true -i hold-mode-x |
+      timeout() { [ $2 = cibadmin ] && cibadmin --query; }                  | has failed
+      """)
+  void simulatesTheFailureOfTheActiveNode(String command, @Nullable String problem)
+      throws Exception {
+    Members members = new Members(cluster(new String[] {"a", "b"}, new String[] {"r0=a b"}));
+    Path cib = folder.resolve("begun.xml");
+    simulate(begin(members, List.of()), cib, List.of());
+    String node =
+        "uname() { echo a; }; grep() { :; }; { %s; } > /dev/null || exit\n".formatted(command);
+    ProcessBuilder shell =
+        new ProcessBuilder("dash", "-c", node + Scripts.text("simulate-probe.sh"));
+    shell
+        .environment()
+        .putAll(Map.of("CIB_file", cib.toString(), "PATH", "/usr/sbin:/usr/bin:/bin"));
+
+    SimulatedFailure failure =
+        new SimulatedFailure(
+            new NodeName("a"), CibElement.parse(shell.start().inputReader().readAllAsString()));
+
+    assertThat(failure.problem(members.resources().getFirst()).orElse("none"))
+        .contains(Objects.requireNonNullElse(problem, "none"));
   }
 
   /** Each layer as {@code name: nodes, the preferred one first}; over each lies a file system. */
@@ -240,6 +284,11 @@ class DecisionsTest {
         .as("nothing begins elsewhere before its power is cut")
         .extracting(fenced -> fenced.attributes().get("target"))
         .containsExactly(node.text());
+    assertThat(members.resources())
+        .allSatisfy(
+            resource ->
+                assertThat(new SimulatedFailure(node, Optional.of(result)).strands(resource))
+                    .isEqualTo(line("", members, result).contains(resource.name() + " stopped")));
     return line(node + " dies", members, result);
   }
 

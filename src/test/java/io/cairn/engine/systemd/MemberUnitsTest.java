@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The shell itself, with a systemctl that answers in the form of systemd 252. */
 class MemberUnitsTest {
@@ -14,6 +16,8 @@ class MemberUnitsTest {
         case "$*" in
           *Wants,ConsistsOf*' all') echo 'running died never network.target'; echo 'by-hand never running died' ;;
           *Wants,ConsistsOf*) echo; echo ;;
+          is-active*) printf '%s\\n' $states; return 3 ;;
+          *MainPID*) echo $pid ;;
           *is-failed*' running') return 1 ;;
           *ActiveEnter*' never') echo 0 ;;
           *ActiveEnter*) echo 584072799 ;;
@@ -42,5 +46,20 @@ class MemberUnitsTest {
   void mostUnitsHaveNone() throws Exception {
     assertThat(printed(MemberUnits.of("plain"))).isEmpty();
     assertThat(printed(MemberUnits.dead("plain"))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "failed inactive, 0, yes",
+    "failed active, 0, no",
+    "inactive, 0, no",
+    "failed, 7, no"
+  })
+  void anUmbrellaWithOnlyFailedMembersNeverCameUp(String states, int pid, String answer)
+      throws Exception {
+    String shell =
+        "states='%s' pid=%d; if %s; then echo yes; else echo no; fi"
+            .formatted(states, pid, MemberUnits.onlyFailed("all"));
+    assertThat(printed(shell)).containsExactly(answer);
   }
 }

@@ -1,0 +1,55 @@
+package io.cairn.engine.pacemaker;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.fact.Probe;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The reaction of Pacemaker's scheduler if a node failed now.
+ *
+ * @param result as in Pacemaker's xml/api/crm_simulate-*.rng; empty if the simulation failed
+ */
+record SimulatedFailure(NodeName node, Optional<CibElement> result) {
+  static final Probe PROBE = new Probe("pacemaker:simulation", Scripts.text("simulate-probe.sh"));
+
+  /** Empty for a node without a DRBD primary, or without a running Pacemaker. */
+  static Optional<SimulatedFailure> of(NodeName node, Context context) {
+    return context
+        .facts(node)
+        .flatMap(facts -> facts.reply(PROBE.name()))
+        .filter(reply -> !reply.ok() || !reply.out().isBlank())
+        .map(
+            reply ->
+                new SimulatedFailure(node, CibElement.parse(reply.out()).filter(_ -> reply.ok())));
+  }
+
+  /** The reason why the resource would not survive the failure; empty if it would. */
+  Optional<String> problem(Layer.Drbd resource) {
+    if (result.isEmpty()) {
+      return Optional.of("crm_simulate has failed or timed out on " + node);
+    }
+    if (all("fencing_action").noneMatch(action -> action.attribute("target").equals(node.text()))) {
+      return Optional.of("if " + node + " failed now, Pacemaker would not fence that node");
+    }
+    return strands(resource)
+        ? Optional.of(
+            "if %s failed now, no other node would run %s".formatted(node, resource.name()))
+        : Optional.empty();
+  }
+
+  /** True unless the simulation ends with the resource on another node. */
+  boolean strands(Layer.Drbd resource) {
+    return all("revised_cluster_status")
+        .flatMap(status -> status.all("resource").stream())
+        .filter(each -> each.attribute("id").equals(Cib.id(resource)))
+        .flatMap(each -> each.all("node").stream())
+        .allMatch(host -> host.attribute("name").equals(node.text()));
+  }
+
+  private Stream<CibElement> all(String tag) {
+    return result.stream().flatMap(root -> root.all(tag).stream());
+  }
+}
