@@ -97,7 +97,7 @@ sealed interface Statement {
   }
 
   private static Statement edit(String text) {
-    String[] parts = text.replace("\\n", "\n").split(" =>( |\\z)", -1);
+    String[] parts = text.replace("\\n", "\n").split(" =>( |(?=\\n)|\\z)", -1);
     if (parts.length != 2) {
       throw new IllegalArgumentException("expected: edit OLD => NEW");
     }
