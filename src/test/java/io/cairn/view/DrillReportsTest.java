@@ -1,5 +1,7 @@
 package io.cairn.view;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.cairn.Golden;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
@@ -16,6 +18,7 @@ import io.cairn.graph.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.view.drill.DrillHtml;
 import io.cairn.view.drill.DrillJson;
+import io.cairn.view.drill.DrillTable;
 import io.cairn.view.drill.DrillText;
 import io.cairn.view.terminal.Screen;
 import java.io.IOException;
@@ -97,5 +100,12 @@ class DrillReportsTest {
   @Test
   void forSomebodyWhoWasNotThere() throws IOException {
     Golden.check("view/drill.html", DrillHtml.of(cluster().name(), drills()));
+  }
+
+  @Test
+  void forAPublicIssue() throws IOException {
+    assertThat(DrillTable.of(false, drills()).lines().skip(1))
+        .containsExactly(
+            "power\treal\tpassed\t2\t0\t33\t43", "link\treal\tFAILED\t2\t1\t1\tunknown");
   }
 }

@@ -13,6 +13,7 @@ import io.cairn.drill.Failure;
 import io.cairn.graph.ClusterName;
 import io.cairn.view.drill.DrillHtml;
 import io.cairn.view.drill.DrillJson;
+import io.cairn.view.drill.DrillTable;
 import io.cairn.view.drill.DrillText;
 import io.cairn.view.terminal.Screen;
 import java.io.IOException;
@@ -80,7 +81,8 @@ public final class DrillCommand implements Callable<Integer> {
   @Option(
       names = "--report",
       paramLabel = "NAME",
-      description = "write the results to NAME.txt, NAME.json and NAME.html")
+      description =
+          "write the results to NAME.txt, NAME.json and NAME.html, and without names or addresses to NAME.tsv")
   private @Nullable Path report;
 
   @Option(
@@ -167,6 +169,7 @@ public final class DrillCommand implements Callable<Integer> {
     try {
       put(".txt", DrillText.of(drills, Screen.plain(REPORT_WIDTH)));
       put(".json", DrillJson.of(name, cluster.lab, drills));
+      put(".tsv", DrillTable.of(cluster.lab, drills));
       put(".html", DrillHtml.of(name, drills));
     } catch (IOException e) {
       throw new UserException("the report cannot be written: " + e.getMessage(), e);
