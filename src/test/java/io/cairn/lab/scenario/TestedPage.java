@@ -1,5 +1,7 @@
 package io.cairn.lab.scenario;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -11,14 +13,14 @@ final class TestedPage {
 
   private TestedPage() {}
 
-  static String of(List<Scenario> scenarios, Results results) {
+  static String of(List<Scenario> scenarios, Results results) throws IOException {
     return """
         # Tested scenarios
 
-        <!-- Generated from scenarios/results.tsv by the scenario runner. -->
+        <!-- Generated from scenarios/results.tsv and scenarios/untested.md by the scenario runner. -->
 
-        The latest result of each [scenario](dev/scenarios.md) on lab VMs. For the features that are not listed here, see
-        [Tested configurations](limits.md#tested-configurations).
+        The latest result of each [scenario](dev/scenarios.md) on lab VMs. Some features [cannot run there](#cannot-run-in-the-lab), or have
+        [no scenario yet](#no-scenario-yet).
 
         | scenario | proves | fixture | result | date | commit |
         |---|---|---|---|---|---|
@@ -32,6 +34,7 @@ final class TestedPage {
 
         | fixture | accelerator | versions |
         |---|---|---|
+        %s
         %s"""
         .formatted(
             scenarios.stream().map(each -> result(each, results)).collect(Collectors.joining()),
@@ -46,7 +49,8 @@ final class TestedPage {
                 .flatMap(each -> versions(each, results).stream())
                 .distinct()
                 .sorted()
-                .collect(Collectors.joining()));
+                .collect(Collectors.joining()),
+            Files.readString(ScenarioFile.DIRECTORY.resolve("untested.md")));
   }
 
   private static String result(Scenario scenario, Results results) {

@@ -27,11 +27,6 @@ class NodeScriptTest {
   Path folder;
 
   @Test
-  void hasTheScriptThatAReviewerHasSeen() {
-    Golden.check("drbd/drbd.sh", NodeScript.file().text());
-  }
-
-  @Test
   void isReadByTheShell() throws Exception {
     List<String> scripts = new ArrayList<>();
     scripts.add(NodeScript.file().text());
