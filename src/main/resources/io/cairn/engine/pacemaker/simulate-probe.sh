@@ -7,6 +7,8 @@ cib=$(timeout 20 cibadmin --query 2> /dev/null) || exit $(($? == 124))
 CIB_shadow_dir=$(mktemp --directory --tmpdir=/dev/shm) || exit
 export CIB_shadow_dir
 trap 'rm -rf "$CIB_shadow_dir"' EXIT
-# without the maintenance mode of a Cairn command, which ends by itself
-printf '%s\n' "$cib" | sed '/<nvpair .*id="hold-mode-/d' |
-  timeout 20 crm_simulate --xml-pipe --simulate --output-as=xml --node-fail="$(uname -n)"
+# Drops the maintenance mode of a Cairn command, which ends by itself, and the node's membership, as --node-fail would
+# (lib/pacemaker/pcmk_injections.c). With that option, the XML of Pacemaker 3.0.0 ends before the result.
+printf '%s\n' "$cib" |
+  sed -e '/<nvpair .*id="hold-mode-/d' -e '/<node_state .*uname="'"$(uname -n)"'"/s/ in_ccm="[^"]*"/ in_ccm="false"/' |
+  timeout 20 crm_simulate --xml-pipe --simulate --output-as=xml
