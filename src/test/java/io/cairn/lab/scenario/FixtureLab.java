@@ -27,7 +27,7 @@ record FixtureLab(Fixture fixture, boolean isKept) implements AutoCloseable {
   static final Path DIRECTORY = Path.of("target/scenarios").toAbsolutePath();
 
   /** For each command, and each wait. */
-  static final Duration LIMIT = Duration.ofMinutes(20);
+  static final Duration LIMIT = Duration.ofMinutes(Long.getLong("cairn.limit", 20));
 
   private static final String VERSIONS =
       """
