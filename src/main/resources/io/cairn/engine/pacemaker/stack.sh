@@ -32,9 +32,20 @@ units() {
     done
 }
 
+# While systemd re-executes, as after an upgrade of libc6, systemctl fails without printing a state
+# (github.com/systemd/systemd/issues/25542).
+is_promoted() {
+  unanswered=0
+  until answer=$(systemctl is-active -- "$primary" 2> /dev/null); do
+    unanswered=$((unanswered + 1))
+    [ -z "$answer" ] && [ $unanswered -lt 30 ] || return 1
+    sleep 1
+  done
+}
+
 is_active() {
   case $state in
-    *' ro:Primary/'*) systemctl --quiet is-active -- "$primary" ;;
+    *' ro:Primary/'*) is_promoted ;;
     *' ro:Secondary/Primary '*) rm -f "$mark"; return 1 ;;
     *) return 1 ;;
   esac

@@ -201,4 +201,17 @@ class StackAgentTest {
     node.write("etc/systemd/system/data.mount", "[Mount]\nOptions=errors=remount-ro\n");
     assertThat(monitorAt(1010)).isEqualTo(1);
   }
+
+  @Test
+  void systemdIsAskedAgainOnlyIfItGivesNoState() throws Exception {
+    node.program("sleep", "");
+    node.program(
+        "systemctl",
+        "[ $1 != is-active ] || [ -e asked ] || { : > asked; echo 'Connection reset by peer' >&2; exit 1; }");
+    assertThat(monitorAt(1000)).isZero();
+    node.calls();
+    node.program("systemctl", "echo inactive; exit 3");
+    assertThat(monitorAt(1010)).isEqualTo(7);
+    assertThat(node.calls()).hasSize(1);
+  }
 }
