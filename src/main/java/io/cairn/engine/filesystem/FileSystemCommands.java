@@ -2,6 +2,7 @@ package io.cairn.engine.filesystem;
 
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.CreationMarker;
+import io.cairn.engine.systemd.MountHolders;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.DevicePath;
 import io.cairn.graph.Layer;
@@ -96,12 +97,19 @@ final class FileSystemCommands {
     String path = Shell.quote(layer.mount());
     return Command.script(
         """
+        device=$(findmnt --noheadings --nofsroot --output SOURCE --mountpoint %2$s) || device=''
         if ! systemctl stop -- %1$s || mountpoint --quiet -- %2$s; then
           echo "%3$s is in use by:" >&2
           fuser --verbose --mount %2$s >&2 || echo 'fuser found no process' >&2
           exit 1
+        fi
+        holders=$([ -z "$device" ] || %4$s)
+        if [ -n "$holders" ]; then
+          echo "%3$s is still mounted in the mount namespace of these processes; stop them:" >&2
+          for pid in $holders; do echo "$pid $(cat "/proc/$pid/comm")" >&2; done
+          exit 1
         fi"""
-            .formatted(Shell.quote(unit(layer)), path, layer.mount()));
+            .formatted(Shell.quote(unit(layer)), path, layer.mount(), MountHolders.PIDS));
   }
 
   static Command wipe(DevicePath device) {

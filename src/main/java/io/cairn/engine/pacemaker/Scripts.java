@@ -4,6 +4,7 @@ import io.cairn.engine.Engines;
 import io.cairn.engine.FencePeer;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.MemberUnits;
+import io.cairn.engine.systemd.MountHolders;
 import io.cairn.graph.NodeName;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -68,7 +69,7 @@ final class Scripts {
   private static ManagedFile stackAgent(Members members) {
     return program(
         AGENTS + "stack",
-        text("stack.sh").replace("# PAIRS\n", StackedPairAgent.handOver(members)));
+        text("stack.sh").replace("# PAIRS\n", StackedPairAgent.handOver(members)).replace("  : MOUNT HOLDERS\n", MountHolders.PIDS.indent(2)));
   }
 
   private static ManagedFile replica() {

@@ -176,8 +176,26 @@ unmount() { # PATH UNIT
   done
 }
 
+namespace_holders() {
+  : MOUNT HOLDERS
+}
+
+# DRBD cannot be demoted while another mount namespace has the file system.
+end_namespace_holders() {
+  for signal in TERM KILL KILL KILL KILL; do
+    holders=$(namespace_holders | xargs)
+    [ -n "$holders" ] || return 0
+    say warning "$device is mounted in another namespace; killed: $holders"
+    # shellcheck disable=SC2086
+    kill -s $signal $holders 2> /dev/null
+    sleep 2
+  done
+}
+
 stop() {
   over=$(units)
+  # of a mounted unit, systemd shows the source from the mount table (src/core/dbus-mount.c)
+  devices=$(for unit in $over; do case $unit in *.mount) systemctl show --property=What --value -- "$unit" ;; esac; done)
   for unit in $over; do
     [ ! -e "$run/silent-$unit" ] || [ ! -e "$run/answered-$unit" ] || terminate "$unit"
   done
@@ -188,6 +206,7 @@ stop() {
     forget_checks "$unit"
     case $unit in *.mount) unmount "$(systemctl show --property=Where --value -- "$unit")" "$unit" || return 1 ;; esac
   done
+  for device in $devices; do end_namespace_holders; done
   systemctl stop -- "$target" "$primary"
   read_state
   ! is_primary || drbdadm secondary "$resource" || { give_up 'DRBD is still primary'; return 1; }
