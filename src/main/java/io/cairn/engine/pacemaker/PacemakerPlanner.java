@@ -102,7 +102,9 @@ record PacemakerPlanner(Context context, Members members) {
     for (ManagedFile file : Scripts.all(members, node, context.engines())) {
       put(file, facts, commands, why);
     }
-    if (commands.contains(Command.put(Qdevice.DROP_IN)) && PacemakerFacts.of(facts).decides()) {
+    boolean changesUnits =
+        commands.contains(Command.put(Qdevice.DROP_IN)) || commands.contains(Command.put(Sbd.FALLBACK));
+    if (changesUnits && PacemakerFacts.of(facts).decides()) {
       commands.add(UnitCommands.RELOAD);
     }
     return commands.isEmpty()

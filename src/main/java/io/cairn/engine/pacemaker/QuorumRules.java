@@ -59,7 +59,7 @@ record QuorumRules(Members members, NodeName node, PacemakerFacts seen) {
         .saw("softdog", "a hardware watchdog")
         .because(
             "A kernel that hangs, or a VM that is paused, is not reset, though the others rely on it.",
-            "Enable the watchdog in the firmware, or give the VM one. Then, on %s in maintenance:\n  rm /etc/modules-load.d/cairn-softdog.conf; reboot"
+            "Enable the watchdog in the firmware, or give the VM one. Then, on %s in maintenance:\n  rm -f /etc/modules-load.d/cairn-softdog.conf; reboot"
                 .formatted(node));
   }
 

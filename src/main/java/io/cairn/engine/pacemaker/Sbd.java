@@ -13,6 +13,8 @@ record Sbd(Timing timing) {
 
   private static final String DELAY = Units.path("corosync.service") + ".d/cairn-watchdog.conf";
   private static final String PATIENCE = Units.path(UNIT) + ".d/cairn.conf";
+
+  /** Older versions loaded softdog by this file. */
   private static final String SOFTDOG = "/etc/modules-load.d/cairn-softdog.conf";
 
   /** Only one program can have the device open, and Corosync does not start without SBD. */
@@ -26,15 +28,25 @@ record Sbd(Timing timing) {
               exit 1
             }""");
 
-  static final List<Command> ENABLE =
-      List.of(
-          Command.script(
-              "[ -e /dev/watchdog ] || { modprobe softdog; echo softdog > %1$s; sync %1$s; }"
-                  .formatted(SOFTDOG)),
-          systemctl("enable"));
+  /**
+   * SBD does not start without a device, nor Corosync without SBD (sbd: src/sbd.service.in). Apart
+   * from {@link #files}, whose change restarts the cluster stack.
+   */
+  static final ManagedFile FALLBACK =
+      ManagedFile.whole(
+          Units.path(UNIT) + ".d/cairn-softdog.conf",
+          """
+          # Without a hardware watchdog, once udev has loaded all drivers.
+          [Service]
+          ExecStartPre=/bin/sh -c '[ -e /dev/watchdog ] || udevadm settle --timeout=30; [ -e /dev/watchdog ] || modprobe softdog'
+          """);
+
+  static final List<Command> ENABLE = List.of(systemctl("enable"));
 
   static final List<Command> DISABLE =
-      List.of(Command.exec("rm", "--force", "--", DELAY, PATIENCE, SOFTDOG), systemctl("disable"));
+      List.of(
+          Command.exec("rm", "--force", "--", DELAY, PATIENCE, FALLBACK.path(), SOFTDOG),
+          systemctl("disable"));
 
   /**
    * noflush: sync(2) would block on suspended DRBD. The delay counts from the boot, so that unlike

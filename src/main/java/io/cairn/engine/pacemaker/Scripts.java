@@ -51,6 +51,9 @@ final class Scripts {
             program(POWER_ON, text("power-on.sh")),
             fencePeer(),
             script(HOLD, text("pacemaker.sh"))));
+    if (members.haveWatchdogs()) {
+      all.add(Sbd.FALLBACK);
+    }
     if (members.haveFinalVote()) {
       all.add(Qdevice.DROP_IN);
     }
