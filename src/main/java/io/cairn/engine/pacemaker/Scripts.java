@@ -54,6 +54,7 @@ final class Scripts {
     if (members.haveWatchdogs()) {
       all.add(Sbd.FALLBACK);
     }
+    members.witness().ifPresent(_ -> all.add(Qdevice.APT_HOOK));
     if (members.haveFinalVote()) {
       all.add(Qdevice.DROP_IN);
     }
