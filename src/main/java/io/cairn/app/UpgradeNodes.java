@@ -10,6 +10,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.graph.NodeName;
+import io.cairn.operate.PendingUpgrades;
 import io.cairn.operate.Recovery;
 import io.cairn.operate.Upgrade;
 import io.cairn.view.status.Status;
@@ -51,18 +52,26 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, boolean offlin
   /** In several sessions, so that maintenance mode ends between them. */
   private Result upgrade(ClusterFile file, NodeName node) {
     Changed changed;
+    PendingUpgrades due;
     try (Session session = invocation.changing(file, "cairn upgrade " + node)) {
-      Verdict before = butForStandby(session.survey(), node);
+      Context context = session.survey();
+      Verdict before = butForStandby(context, node);
       if (!before.isHealthy()) {
         throw new UserException("only a healthy cluster is upgraded. " + before.text());
       }
       Upgrade upgrade = new Upgrade(session.connection(), node);
-      Upgrade.Due due = due(session, upgrade);
+      due = due(upgrade, context);
+      if (!due.isCurrent()) {
+        session.reporter().warn(node + ": not every package repository answered; their cached lists are used.");
+      }
       if (due.isNothing() && !reboot) {
-        session.say(node + " is up to date.");
+        session.say(summary(node, due, false));
         return Result.DONE;
       }
-      changed = change(session, upgrade, due);
+      if (due.packages() == 0) {
+        requireModules(node, due, "Nothing was changed.");
+      }
+      changed = change(session, upgrade, due, context);
     }
     if (changed.result() != Result.DONE) {
       return changed.result();
@@ -86,10 +95,24 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, boolean offlin
         Optional.empty(),
         now -> Verdict.of(Status.of(now)).isHealthy() && Recovery.awayFromHome(now, node).isEmpty(),
         node + " is upgraded, but the cluster is not healthy again: see 'cairn status'.");
-    invocation
-        .reporter()
-        .say(node + " is up to date" + (changed.reboots() ? ", and has rebooted." : "."));
+    invocation.reporter().say(summary(node, due, changed.reboots()));
     return Result.DONE;
+  }
+
+  private static String summary(NodeName node, PendingUpgrades due, boolean hasRebooted) {
+    if (due.keptBack().isEmpty()) {
+      return node + " is up to date" + (hasRebooted ? ", and has rebooted." : ".");
+    }
+    return "%s %s packages that apt keeps back: %s\nThey are on hold, or their upgrade would remove a package. After 'cairn maintain %1$s', on that node:\n  apt-mark showhold; apt full-upgrade"
+        .formatted(node, hasRebooted ? "has rebooted, but has" : "has", String.join(" ", due.keptBack()));
+  }
+
+  private static void requireModules(NodeName node, PendingUpgrades due, String state) {
+    if (!due.missingModules().isEmpty()) {
+      throw new UserException(
+          "%s is not rebooted: its newest kernel lacks the modules %s. %s\nInstall these modules for that kernel, or remove the kernel. Then: cairn upgrade %1$s --reboot"
+              .formatted(node, String.join(", ", due.missingModules()), state));
+    }
   }
 
   private void await(
@@ -105,32 +128,25 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, boolean offlin
     }
   }
 
-  private static Upgrade.Due due(Session session, Upgrade upgrade) {
-    Upgrade.Due due =
-        upgrade
-            .due()
-            .orElseThrow(
-                () -> new UserException(upgrade.node() + " cannot check for package updates."));
-    if (!due.isCurrent()) {
-      session
-          .reporter()
-          .warn(
-              upgrade.node()
-                  + ": not every package repository answered; their cached lists are used.");
-    }
-    return due;
+  private static PendingUpgrades due(Upgrade upgrade, Context context) {
+    return upgrade
+        .due(context)
+        .orElseThrow(
+            () -> new UserException("%1$s cannot check for package updates. For the cause, on %1$s:\n  apt-get update; apt-get --simulate upgrade".formatted(upgrade.node())));
   }
 
-  private Changed change(Session session, Upgrade upgrade, Upgrade.Due due) {
+  private Changed change(Session session, Upgrade upgrade, PendingUpgrades due, Context context) {
     Changed failed = new Changed(Result.FAILED, false, Optional.empty());
     if (MaintainNode.evacuate(session, upgrade.node(), MoveLayer.mode(offline)) != Result.DONE
         || !session.isComplete(session.connection().endMaintenanceMode())
         || (due.packages() > 0 && !session.run(upgrade.packages()))) {
       return failed;
     }
-    if (!reboot && upgrade.due().filter(Upgrade.Due::reboot).isEmpty()) {
+    PendingUpgrades left = due(upgrade, context);
+    if (!reboot && !left.reboot()) {
       return new Changed(Result.DONE, false, Optional.empty());
     }
+    requireModules(upgrade.node(), left, "The node stays in maintenance.");
     Optional<String> boot = upgrade.boot();
     // without it nobody could tell the new boot from the old one
     return boot.isPresent() && session.run(upgrade.reboot())

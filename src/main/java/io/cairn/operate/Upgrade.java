@@ -2,6 +2,7 @@ package io.cairn.operate;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.NodeLifecycle;
+import io.cairn.engine.node.NodeNeeds;
 import io.cairn.engine.step.AptCommands;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Effect;
@@ -33,39 +34,12 @@ public record Upgrade(ClusterConnection site, NodeName node) {
                   "--option=Dpkg::Options::=--force-confold"))
           .toList();
 
-  /**
-   * The pending upgrades of a node.
-   *
-   * @param isCurrent whether all its apt repositories answered; otherwise the cached lists were
-   *     used
-   */
-  public record Due(int packages, boolean reboot, boolean isCurrent) {
-    public boolean isNothing() {
-      return packages == 0 && !reboot;
-    }
-  }
-
   /** Updates the package lists; empty if the node or its repositories did not answer. */
-  public Optional<Due> due() {
-    return site.ask(
-            node,
-            AptCommands.PATIENTLY
-                + """
-
-            said=$(%s 2>&1) || { printf '%%s\n' "$said" >&2; exit 1; }
-            apt-get --simulate --with-new-pkgs upgrade | grep -c '^Inst' || true
-            newest=$(find /boot -name 'vmlinuz-*' | sed 's/.*vmlinuz-//' | sort -V | tail -n 1)
-            [ "$newest" = "$(uname -r)" ] && [ ! -e /run/reboot-required ] || echo reboot
-            case $said in *'Failed to fetch'*) echo old ;; esac"""
-                    .formatted(Shell.join(List.of(AptCommands.apt("update")))))
+  public Optional<PendingUpgrades> due(Context context) {
+    NodeNeeds needs = new NodeNeeds(context.engines().all());
+    return site.ask(node, PendingUpgrades.script(needs.modules(context.cluster(), node)))
         .filter(Reply::ok)
-        .map(Reply::out)
-        .map(
-            said ->
-                new Due(
-                    Integer.parseInt(said.lines().findFirst().orElse("0").strip()),
-                    said.contains("reboot"),
-                    !said.contains("old")));
+        .map(reply -> PendingUpgrades.parse(reply.out()));
   }
 
   /** The plan that installs the upgrades. */

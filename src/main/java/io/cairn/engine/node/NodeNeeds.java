@@ -40,7 +40,7 @@ public record NodeNeeds(List<Engine> engines) {
   }
 
   /** The kernel modules that the layers on that node need. */
-  SequencedSet<String> modules(Cluster cluster, NodeName node) {
+  public SequencedSet<String> modules(Cluster cluster, NodeName node) {
     SequencedSet<String> modules = new TreeSet<>();
     ofLayers(cluster, node).forEach(needs -> modules.addAll(needs.modules()));
     if (cluster.networks().values().stream()
