@@ -13,6 +13,14 @@ tool() {
 }
 for name in corosync-quorumtool stonith_admin dmsetup journalctl systemctl ping; do tool $name '' 1; done
 
+# space LINE...: the rows of df, as in '/ 20% 3%'
+space() {
+  printf '%s\n' 'Mounted on Use% IUse%' "$@" > /tools/df
+  printf '#!/bin/sh\ncat /tools/df\n' > /usr/local/bin/df
+  chmod +x /usr/local/bin/df
+}
+space '/ 20% 3%' '/ 20% 3%'
+
 # resource NAME [PORT]
 resource() {
   for host in db1 db2; do

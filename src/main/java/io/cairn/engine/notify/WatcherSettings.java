@@ -43,12 +43,12 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node) {
 
   /** The script's functions {@code check_NAME} that have something to check on this node. */
   private List<String> checks(List<NodeName> members) {
-    List<String> checks = new ArrayList<>(List.of("arrays"));
+    List<String> checks = new ArrayList<>(List.of("arrays", "system_space"));
     on(Layer.Drbd.class).findAny().ifPresent(_ -> checks.add("split_brains"));
     on(Layer.ThinPool.class).findAny().ifPresent(_ -> checks.add("pools"));
     cluster.backup().ifPresent(_ -> checks.add("backups"));
     if (members.contains(node)) {
-      checks.add("membership");
+      checks.addAll(List.of("membership", "bans"));
     }
     return checks;
   }

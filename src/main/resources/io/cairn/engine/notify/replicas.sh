@@ -148,17 +148,51 @@ check_disk() {
   esac
 }
 
-# Pacemaker may start a resource on neither node, as after failures on both. The first node reports for both.
+# A resource may be active on neither node, as after failures on both. The first node reports for a connected pair, and
+# otherwise the node that was active last.
 check_stopped() {
   key=stopped-$resource
   case $state in
     *' ro:Secondary/Secondary '*)
-      ! is_due "$key" 600 || raise "$key" resource-stopped critical "$resource" "$resource is active on neither $self nor $peer" \
-        'The replicas are connected, but both have been secondary for ten minutes. The layers over them are down.' 'cairn status' ;;
+      is_due "$key" 600 && [ "$rank" = first ] &&
+        raise "$key" resource-stopped critical "$resource" "$resource is active on neither $self nor $peer" \
+          'The replicas are connected, but both have been secondary for ten minutes. The layers over them are down.' 'cairn status' ;;
     *' ro:Primary/'* | *' ro:Secondary/Primary '*)
       ! is_over "$key" || resolve "$key" resource-started "$resource" "$resource is active again" 'One of its nodes is primary.' ;;
+    *)
+      was_active_last && is_due "$key" 180 &&
+        raise "$key" resource-stopped critical "$resource" "$resource has stopped on $self, and $peer is not connected" \
+          "Unless $peer has taken over, the layers over $resource are down." 'cairn status' ;;
   esac
 }
+
+# Fencing suspends I/O for up to a minute.
+check_suspended() {
+  key=suspended-$resource
+  case $state in
+    *' ro:Primary/'*' s'?????*)
+      ! is_due "$key" 120 || raise "$key" io-suspended critical "$resource" "I/O of $resource is suspended on $self" \
+        'Clients have been waiting for two minutes. DRBD suspends I/O until a lost peer is fenced, and while no replica is readable.' 'cairn status' ;;
+    *) ! is_over "$key" || resolve "$key" io-resumed "$resource" "I/O of $resource is no longer suspended on $self" 'DRBD has ended the suspension.' ;;
+  esac
+}
+
+# A ban by 'crm_resource --move' or '--ban' (Pacemaker, tools/crm_resource_ban.c), or Cairn's own ban of a replica, which
+# should end with the resync. While the replicas are not in sync, other alerts say more.
+check_ban() {
+  select_resource "$@" && [ "$mode$rank" = automaticfirst ] || return 0
+  key=ban-$resource
+  if ! grep -q -s -F -e "id=\"cli-ban-cairn-$resource-on-" -e "name=\"cairn-behind-$resource\"" /var/lib/pacemaker/cib/cib.xml; then
+    ! is_over "$key" || resolve "$key" ban-lifted "$resource" "$resource is no longer banned from a node" 'The ban was deleted.'
+    return
+  fi
+  case $state in cs:Connected\ *' ds:UpToDate/UpToDate '*)
+    ! is_due "$key" 120 || raise "$key" banned warning "$resource" "$resource is banned from a node" \
+      'The replicas are in sync, but Pacemaker would not fail over.' 'cairn status' ;;
+  esac
+}
+
+check_bans() { each_resource check_ban; }
 
 check_resource() {
   select_resource "$@" || return 0
@@ -171,7 +205,8 @@ check_resource() {
     esac
   fi
   [ "$mode" = dual ] || check_role
-  [ "$mode$rank" != automaticfirst ] || check_stopped
+  case $mode in automatic | manual) check_stopped ;; esac
+  check_suspended
   check_connection
   check_disk
 }

@@ -1,4 +1,4 @@
-## A part of notify.sh: RAID arrays, thin pools and backups.
+## A part of notify.sh: RAID arrays, thin pools, the system's file systems, and backups.
 # shellcheck disable=SC2034,SC2154 # the parts and the settings share their variables
 
 # All arrays with redundancy, also those of the operating system (Linux, admin-guide/md.rst).
@@ -68,6 +68,20 @@ check_pools() {
   ! printf '%s\n' "$states" | grep -q ' ro:Primary/.* s.....$' || return 0
   pools=$(timeout 20 dmsetup status --target thin-pool --noflush 2> /dev/null | sed 's/^/ /')
   each_pool check_pool
+}
+
+# Pacemaker cannot save its CIB on a full file system. The usage excludes root's reserve, which Pacemaker's user lacks
+# (df(1)). Btrfs counts no inodes.
+check_system_space() {
+  timeout 20 df --output=target,pcent,ipcent / /var | tr -d % | sed '1d; s/ -$/ 0/' | uniq | while read -r path blocks inodes; do
+    key=space-${path##*/} percent=$((blocks > inodes ? blocks : inodes))
+    if [ $percent -ge 95 ]; then
+      ! is_due "$key" 30 || raise "$key" system-disk-filling warning "$self" "$path on $self is $percent % full" \
+        "Space: $blocks %, inodes: $inodes %. When it is full, logs and the state of the cluster cannot be written." 'cairn status'
+    elif [ $percent -lt 90 ] && is_over "$key"; then
+      resolve "$key" system-disk-recovered "$self" "$path on $self has free space again" "Space: $blocks %, inodes: $inodes %."
+    fi
+  done
 }
 
 # backup.sh keeps LAYER.error until the next success. A failed backup is retried within half an hour, so an older file

@@ -55,7 +55,7 @@ class NotifyEngineTest {
             members='db1 db2'
             witness=arbiter
             layers='vg-0 pool vol r0 data'
-            checks='arrays split_brains pools backups membership'
+            checks='arrays system_space split_brains pools backups membership bans'
             each_resource() {
               "$1" r0 automatic second db1 '10.1.0.5 10.0.254.1'
               :

@@ -57,10 +57,56 @@ class ResourceAlertsTest {
   }
 
   @Test
-  void neitherTheSecondNodeNorManualFailoverReportsAStoppedResource() throws IOException {
-    String scenario = "drbd Connected Secondary/Secondary UpToDate/UpToDate; pass 610";
+  void theSecondNodeLeavesAStoppedPairToTheFirst() throws IOException {
+    assertThat(run(AUTOMATIC, "db2", "drbd Connected Secondary/Secondary UpToDate/UpToDate; pass 610")).isEmpty();
+  }
 
-    assertThat(run(AUTOMATIC, "db2", scenario) + run(MANUAL, "db1", scenario)).isEmpty();
+  @Test
+  void aStoppedPairIsReportedWithManualFailover() throws IOException {
+    assertThat(run(MANUAL, "db1", "drbd Connected Secondary/Secondary UpToDate/UpToDate; pass 610"))
+        .isEqualTo("600 critical resource-stopped: r0 is active on neither db1 nor db2 [cairn status]\n");
+  }
+
+  @Test
+  void theLastActiveNodeReportsAStopWhileItsPeerIsAway() throws IOException {
+    assertThat(run(AUTOMATIC, "db2", "alone Primary; pass 100; alone Secondary; pass 200; alone Primary; pass 70"))
+        .isEqualTo(
+            """
+            60 critical replica-lost: r0 has lost its replica on db1 [cairn status]
+            280 critical resource-stopped: r0 has stopped on db2, and db1 is not connected [cairn status]
+            355 ok resource-started: r0 is active again []
+            """);
+  }
+
+  @Test
+  void aLastingSuspensionIsReportedAfterALostReplica() throws IOException {
+    assertThat(run(AUTOMATIC, "db1", "alone Primary; pass 100; alone Primary s---d-; pass 130; alone Primary; pass 70"))
+        .isEqualTo(
+            """
+            60 critical replica-lost: r0 has lost its replica on db2 [cairn status]
+            220 critical io-suspended: I/O of r0 is suspended on db1 [cairn status]
+            285 ok io-resumed: I/O of r0 is no longer suspended on db1 []
+            """);
+  }
+
+  @Test
+  void aBanIsReportedOnlyWhileTheReplicasAreInSync() throws IOException {
+    assertThat(
+            run(
+                AUTOMATIC,
+                "db1",
+                """
+            mkdir -p /var/lib/pacemaker/cib; cd /var/lib/pacemaker/cib
+            echo '<nvpair id="x" name="cairn-behind-r0" value="yes"/>' > cib.xml
+            drbd SyncSource Primary/Secondary UpToDate/Inconsistent; pass 180
+            active; pass 150
+            : > cib.xml; pass 60
+            """))
+        .isEqualTo(
+            """
+            300 warning banned: r0 is banned from a node [cairn status]
+            360 ok ban-lifted: r0 is no longer banned from a node []
+            """);
   }
 
   @Test

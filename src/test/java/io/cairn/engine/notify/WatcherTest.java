@@ -487,4 +487,23 @@ class WatcherTest {
         .isEqualTo(
             "300 critical replica-lost: shop has lost its replica on drnode [cairn status]\n");
   }
+
+  @Test
+  void aSystemFileSystemIsReportedWhenItRunsOutOfSpaceOrInodes() throws IOException {
+    assertThat(
+            run(
+                MANUAL,
+                "db1",
+                """
+            space '/ 96% -' '/ 96% -'; pass 60
+            space '/ 92% -' '/var 20% 99%'; pass 90
+            space '/ 50% -' '/var 20% 99%'; pass 30
+            """))
+        .isEqualTo(
+            """
+            30 warning system-disk-filling: / on db1 is 96 % full [cairn status]
+            90 warning system-disk-filling: /var on db1 is 99 % full [cairn status]
+            150 ok system-disk-recovered: / on db1 has free space again []
+            """);
+  }
 }
