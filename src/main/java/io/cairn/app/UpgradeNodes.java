@@ -62,7 +62,9 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, boolean offlin
       Upgrade upgrade = new Upgrade(session.connection(), node);
       due = due(upgrade, context);
       if (!due.isCurrent()) {
-        session.reporter().warn(node + ": not every package repository answered; their cached lists are used.");
+        session
+            .reporter()
+            .warn(node + ": not every package repository answered; their cached lists are used.");
       }
       if (due.isNothing() && !reboot) {
         session.say(summary(node, due, false));
@@ -104,7 +106,8 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, boolean offlin
       return node + " is up to date" + (hasRebooted ? ", and has rebooted." : ".");
     }
     return "%s %s packages that apt keeps back: %s\nThey are on hold, or their upgrade would remove a package. After 'cairn maintain %1$s', on that node:\n  apt-mark showhold; apt full-upgrade"
-        .formatted(node, hasRebooted ? "has rebooted, but has" : "has", String.join(" ", due.keptBack()));
+        .formatted(
+            node, hasRebooted ? "has rebooted, but has" : "has", String.join(" ", due.keptBack()));
   }
 
   private static void requireModules(NodeName node, PendingUpgrades due, String state) {
@@ -132,7 +135,10 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, boolean offlin
     return upgrade
         .due(context)
         .orElseThrow(
-            () -> new UserException("%1$s cannot check for package updates. For the cause, on %1$s:\n  apt-get update; apt-get --simulate upgrade".formatted(upgrade.node())));
+            () ->
+                new UserException(
+                    "%1$s cannot check for package updates. For the cause, on %1$s:\n  apt-get update; apt-get --simulate upgrade"
+                        .formatted(upgrade.node())));
   }
 
   private Changed change(Session session, Upgrade upgrade, PendingUpgrades due, Context context) {

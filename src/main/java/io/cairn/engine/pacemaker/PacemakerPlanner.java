@@ -103,7 +103,8 @@ record PacemakerPlanner(Context context, Members members) {
       put(file, facts, commands, why);
     }
     boolean changesUnits =
-        commands.contains(Command.put(Qdevice.DROP_IN)) || commands.contains(Command.put(Sbd.FALLBACK));
+        commands.contains(Command.put(Qdevice.DROP_IN))
+            || commands.contains(Command.put(Sbd.FALLBACK));
     if (changesUnits && PacemakerFacts.of(facts).decides()) {
       commands.add(UnitCommands.RELOAD);
     }

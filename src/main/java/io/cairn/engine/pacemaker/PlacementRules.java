@@ -41,6 +41,7 @@ record PlacementRules(Context context, Layer.Drbd resource, PacemakerFacts seen)
   private static boolean isPin(CibElement constraint) {
     return constraint.attribute("id").startsWith("cli-")
         || (constraint.tag().equals("rsc_location")
+            && constraint.attributes().containsKey("rsc")
             && constraint.attribute("score").matches("\\+?INFINITY"));
   }
 

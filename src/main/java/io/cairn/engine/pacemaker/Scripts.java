@@ -73,7 +73,9 @@ final class Scripts {
   private static ManagedFile stackAgent(Members members) {
     return program(
         AGENTS + "stack",
-        text("stack.sh").replace("# PAIRS\n", StackedPairAgent.handOver(members)).replace("  : MOUNT HOLDERS\n", MountHolders.PIDS.indent(2)));
+        text("stack.sh")
+            .replace("# PAIRS\n", StackedPairAgent.handOver(members))
+            .replace("  : MOUNT HOLDERS\n", MountHolders.PIDS.indent(2)));
   }
 
   private static ManagedFile replica() {

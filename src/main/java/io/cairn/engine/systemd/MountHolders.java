@@ -7,8 +7,8 @@ package io.cairn.engine.systemd;
 public final class MountHolders {
   /**
    * Shell that prints their IDs. It prints none while the node's own namespace has the file system,
-   * as in a bind mount: every process would count.
-   * {@code $device} is the mount source in proc_pid_mountinfo(5).
+   * as in a bind mount: every process would count. {@code $device} is the mount source in
+   * proc_pid_mountinfo(5).
    */
   public static final String PIDS =
       """

@@ -160,9 +160,14 @@ check_stopped() {
     *' ro:Primary/'* | *' ro:Secondary/Primary '*)
       ! is_over "$key" || resolve "$key" resource-started "$resource" "$resource is active again" 'One of its nodes is primary.' ;;
     *)
-      was_active_last && is_due "$key" 180 &&
-        raise "$key" resource-stopped critical "$resource" "$resource has stopped on $self, and $peer is not connected" \
-          "Unless $peer has taken over, the layers over $resource are down." 'cairn status' ;;
+      was_active_last && is_due "$key" 180 || return 0
+      # Pacemaker may still reach the peer, over the other link
+      if [ "$mode" = automatic ] && timeout 10 crm_resource --quiet --locate --resource "cairn-$resource" 2> /dev/null | grep -qxF "$peer"; then
+        echo "0 $now" > "$run/seen-$key"
+        return
+      fi
+      raise "$key" resource-stopped critical "$resource" "$resource has stopped on $self, and $peer is not connected" \
+        "Unless $peer has taken over, the layers over $resource are down." 'cairn status' ;;
   esac
 }
 

@@ -58,18 +58,25 @@ class ResourceAlertsTest {
 
   @Test
   void theSecondNodeLeavesAStoppedPairToTheFirst() throws IOException {
-    assertThat(run(AUTOMATIC, "db2", "drbd Connected Secondary/Secondary UpToDate/UpToDate; pass 610")).isEmpty();
+    assertThat(
+            run(AUTOMATIC, "db2", "drbd Connected Secondary/Secondary UpToDate/UpToDate; pass 610"))
+        .isEmpty();
   }
 
   @Test
   void aStoppedPairIsReportedWithManualFailover() throws IOException {
     assertThat(run(MANUAL, "db1", "drbd Connected Secondary/Secondary UpToDate/UpToDate; pass 610"))
-        .isEqualTo("600 critical resource-stopped: r0 is active on neither db1 nor db2 [cairn status]\n");
+        .isEqualTo(
+            "600 critical resource-stopped: r0 is active on neither db1 nor db2 [cairn status]\n");
   }
 
   @Test
   void theLastActiveNodeReportsAStopWhileItsPeerIsAway() throws IOException {
-    assertThat(run(AUTOMATIC, "db2", "alone Primary; pass 100; alone Secondary; pass 200; alone Primary; pass 70"))
+    assertThat(
+            run(
+                AUTOMATIC,
+                "db2",
+                "alone Primary; pass 100; alone Secondary; pass 200; alone Primary; pass 70"))
         .isEqualTo(
             """
             60 critical replica-lost: r0 has lost its replica on db1 [cairn status]
@@ -79,8 +86,18 @@ class ResourceAlertsTest {
   }
 
   @Test
+  void aResourceThatPacemakerRunsOnThePeerHasNotStopped() throws IOException {
+    assertThat(run(AUTOMATIC, "db1", "tool crm_resource db2; pass 10; alone Secondary; pass 200"))
+        .isEqualTo("70 critical replica-lost: r0 has lost its replica on db2 [cairn status]\n");
+  }
+
+  @Test
   void aLastingSuspensionIsReportedAfterALostReplica() throws IOException {
-    assertThat(run(AUTOMATIC, "db1", "alone Primary; pass 100; alone Primary s---d-; pass 130; alone Primary; pass 70"))
+    assertThat(
+            run(
+                AUTOMATIC,
+                "db1",
+                "alone Primary; pass 100; alone Primary s---d-; pass 130; alone Primary; pass 70"))
         .isEqualTo(
             """
             60 critical replica-lost: r0 has lost its replica on db2 [cairn status]
