@@ -13,6 +13,7 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.engine.systemd.MemberUnits;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
@@ -252,7 +253,12 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
         .says("Stop " + layer.unit(), why)
         .mark(PlanSymbol.CHANGE)
         .effect(Effect.DISRUPTIVE)
-        .runs(Command.exec("systemctl", "stop", "--", layer.unit()))
+        // systemctl waits only for the units that it is given, and the members stop after this one
+        .runs(
+            Command.script(
+                "systemctl stop -- %s $(%s)"
+                    .formatted(
+                        Shell.quote(layer.unit()), MemberUnits.of(Shell.quote(layer.unit())))))
         .check(
             Guard.that(
                 layer.unit() + " does not run",
