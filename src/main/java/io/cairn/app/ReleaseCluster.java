@@ -5,6 +5,9 @@ import io.cairn.app.port.UserException;
 import io.cairn.app.session.Approval;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
+import io.cairn.engine.AdminStates;
+import io.cairn.engine.Context;
+import io.cairn.graph.Layer;
 import io.cairn.handover.ReleasePlanner;
 import io.cairn.plan.Plan;
 import java.util.Optional;
@@ -13,7 +16,12 @@ import java.util.Optional;
 public record ReleaseCluster(Invocation invocation) {
   public Result run(boolean isDryRun) {
     try (Session session = invocation.open("cairn release", isDryRun)) {
-      ReleasePlanner release = new ReleasePlanner(session.survey());
+      Context context = session.survey();
+      for (Layer layer : new AdminStates(context).layers()) {
+        // the former cluster manager could not start its unit
+        ControlLayer.requireUnmarked(layer, context);
+      }
+      ReleasePlanner release = new ReleasePlanner(context);
       Optional<String> obstacle = release.obstacle();
       if (obstacle.isPresent()) {
         throw new UserException(obstacle.get() + ". Nothing was changed.");

@@ -7,6 +7,7 @@ import io.cairn.app.session.Session;
 import io.cairn.drill.Drill;
 import io.cairn.drill.DrillResult;
 import io.cairn.drill.Failure;
+import io.cairn.engine.AdminStates;
 import io.cairn.engine.Context;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.ClusterName;
@@ -72,6 +73,9 @@ public record RunDrills(Invocation invocation, Optional<String> node) {
     if (!verdict.isHealthy()) {
       throw new UserException("a drill needs a healthy cluster. " + verdict.text());
     }
+    new AdminStates(context)
+        .layers()
+        .forEach(layer -> ControlLayer.requireUnmarked(layer, context));
     return context;
   }
 

@@ -22,20 +22,27 @@ import io.cairn.cli.command.ImportCommand;
 import io.cairn.cli.command.InitCommand;
 import io.cairn.cli.command.LabCommand;
 import io.cairn.cli.command.LoadCommand;
+import io.cairn.cli.command.LogsCommand;
 import io.cairn.cli.command.MaintainCommand;
 import io.cairn.cli.command.MoveCommand;
 import io.cairn.cli.command.NotifyCommand;
+import io.cairn.cli.command.PauseCommand;
 import io.cairn.cli.command.PlanCommand;
 import io.cairn.cli.command.RejoinCommand;
 import io.cairn.cli.command.ReleaseCommand;
 import io.cairn.cli.command.RenameCommand;
 import io.cairn.cli.command.ReplaceCommand;
 import io.cairn.cli.command.ResolveCommand;
+import io.cairn.cli.command.RestartCommand;
+import io.cairn.cli.command.ResumeCommand;
 import io.cairn.cli.command.RunbookCommand;
 import io.cairn.cli.command.ServeCommand;
 import io.cairn.cli.command.ShrinkCommand;
+import io.cairn.cli.command.ShutdownCommand;
 import io.cairn.cli.command.SnapshotCommand;
+import io.cairn.cli.command.StartCommand;
 import io.cairn.cli.command.StatusCommand;
+import io.cairn.cli.command.StopCommand;
 import io.cairn.cli.command.SurveyCommand;
 import io.cairn.cli.command.UpgradeCommand;
 import io.cairn.cli.command.VerifyCommand;
@@ -90,11 +97,18 @@ public final class Cairn implements Callable<Integer>, RootCommand {
           StatusCommand.class,
           ServeCommand.class,
           EventsCommand.class,
+          LogsCommand.class,
           NotifyCommand.class,
           SurveyCommand.class,
           MoveCommand.class,
+          StopCommand.class,
+          StartCommand.class,
+          RestartCommand.class,
+          PauseCommand.class,
+          ResumeCommand.class,
           MaintainCommand.class,
           UpgradeCommand.class,
+          ShutdownCommand.class,
           DrillCommand.class,
           BmcPasswordCommand.class,
           ExportPasswordCommand.class,
@@ -191,7 +205,10 @@ public final class Cairn implements Callable<Integer>, RootCommand {
       return StatusCommand.unknown(UsageErrors.words(e));
     }
     System.err.println("cairn: " + UsageErrors.words(e));
-    CommandLine.UnmatchedArgumentException.printSuggestions(e, System.err);
+    UsageErrors.nearestCommand(e)
+        .ifPresentOrElse(
+            command -> System.err.println("Did you mean: " + command + "?"),
+            () -> CommandLine.UnmatchedArgumentException.printSuggestions(e, System.err));
     System.err.println("See '" + e.getCommandLine().getCommandSpec().qualifiedName() + " --help'.");
     return ExitCode.ERROR;
   }

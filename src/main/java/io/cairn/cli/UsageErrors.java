@@ -1,5 +1,8 @@
 package io.cairn.cli;
 
+import io.cairn.cluster.grammar.NearestName;
+import java.util.Optional;
+import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -18,6 +21,15 @@ final class UsageErrors {
     return wrong.getCommandLine().getSubcommands().isEmpty()
         ? "One word too many: '" + word + "'"
         : "Unknown command '" + word + "'";
+  }
+
+  /** The command that was mistyped. For 'stauts', picocli would suggest 'start' first. */
+  static Optional<String> nearestCommand(ParameterException wrong) {
+    CommandLine parent = wrong.getCommandLine();
+    return wrong instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption()
+        ? NearestName.of(unmatched.getUnmatched().getFirst(), parent.getSubcommands().keySet())
+            .map(name -> parent.getCommandSpec().qualifiedName() + " " + name)
+        : Optional.empty();
   }
 
   /** Cairn's equivalent of another program's option. */

@@ -331,7 +331,13 @@ public enum Code implements MessageCode {
 
   SNAP_FAILED("SNAP-01", "Scheduled snapshot failed"),
   SNAP_OVERDUE("SNAP-02", "No snapshot for three periods"),
-  SNAP_SEVERAL_RESOURCES("SNAP-03", "Snapshots of a service are from different points in time");
+  SNAP_SEVERAL_RESOURCES("SNAP-03", "Snapshots of a service are from different points in time"),
+
+  STATE_STOPPED("STATE-01", "Layer is stopped"),
+  STATE_PAUSED("STATE-02", "Layer is paused"),
+  STATE_PAUSED_LONG("STATE-03", "Layer has been paused for over a day"),
+  STATE_DIFFERS("STATE-04", "Layer is stopped or paused on only some of its nodes"),
+  STATE_INTERRUPTS_PAUSED("STATE-05", "Change would interrupt a paused layer");
 
   private final String id;
   private final String title;

@@ -1,5 +1,6 @@
 package io.cairn.engine;
 
+import io.cairn.engine.fact.AdminState;
 import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Observed;
@@ -347,10 +348,19 @@ public final class Context {
     return Set.copyOf(ready);
   }
 
-  /** The steps that start the layer on that node; none for a layer that is always active. */
+  /** Whether the administrator has neither stopped nor paused the layer on that node. */
+  public boolean mayStart(Layer layer, NodeName node) {
+    return facts(node).flatMap(facts -> AdminState.of(layer.name(), facts)).isEmpty();
+  }
+
+  /**
+   * The steps that start the layer on that node; none for a layer that is always active, stopped or
+   * paused.
+   */
   public List<Step> start(Layer layer, NodeName node) {
     return engines
         .of(layer, Activatable.class)
+        .filter(_ -> mayStart(layer, node))
         .map(engine -> engine.start(layer, node, this))
         .orElse(List.of());
   }

@@ -1,5 +1,7 @@
 package io.cairn.operate;
 
+import io.cairn.diagnostic.Finding;
+import io.cairn.engine.AdminStates;
 import io.cairn.engine.Context;
 import io.cairn.engine.Engines;
 import io.cairn.engine.fact.Observed;
@@ -78,6 +80,11 @@ public final class ClusterConnection {
      */
     default void admit(Plan plan, Cluster cluster) {}
 
+    /** Ends the operation, before any step of its next plan has run. */
+    default void refuse(Finding obstacle) {
+      throw new IllegalStateException(obstacle.seen());
+    }
+
     /** A plan is about to run. */
     void begins(Plan plan);
 
@@ -155,7 +162,7 @@ public final class ClusterConnection {
 
   /** Runs the preparation of a plan, which stops nothing, however long it takes. */
   Runner.Report prepare(Plan plan) {
-    watcher.admit(plan, cluster);
+    admit(plan);
     Plan before = holding(plan);
     return before.steps().isEmpty()
         ? new Runner.Report(List.of(), List.of())
@@ -178,7 +185,7 @@ public final class ClusterConnection {
 
   /** Runs a plan to its end, its first failure, or until stopped. */
   public Runner.Report run(Plan plan) {
-    watcher.admit(plan, cluster);
+    admit(plan);
     return run(plan, watcher::isStopped);
   }
 
@@ -192,8 +199,13 @@ public final class ClusterConnection {
 
   /** Runs a plan without maintenance mode, to observe Pacemaker's reaction. */
   public Runner.Report runAsItIs(Plan plan) {
-    watcher.admit(plan, cluster);
+    admit(plan);
     return runNow(plan, watcher::isStopped);
+  }
+
+  private void admit(Plan plan) {
+    latest.flatMap(now -> new AdminStates(now).obstacle(plan.steps())).ifPresent(watcher::refuse);
+    watcher.admit(plan, cluster);
   }
 
   private Runner.Report run(Plan asked, BooleanSupplier stopped) {

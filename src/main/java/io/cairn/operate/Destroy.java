@@ -81,6 +81,14 @@ public final class Destroy {
     Plan plan = Plan.EMPTY;
     for (Layer layer : topDown) {
       plan = plan.then(Plan.of(context.engines().of(layer).destroy(layer, context)));
+      // a new layer of that name would be stopped from the start
+      plan =
+          plan.then(
+              Plan.of(
+                  cluster.nodesOf(layer).stream()
+                      .filter(node -> !context.mayStart(layer, node))
+                      .map(node -> new AdminStateSteps(layer, node, cluster).clear().build())
+                      .toList()));
     }
     return new Prospect.Possible(topDown, plan);
   }

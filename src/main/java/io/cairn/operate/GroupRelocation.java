@@ -37,7 +37,7 @@ final class GroupRelocation {
         .toList();
   }
 
-  private static boolean isInUse(Layer layer, NodeName node, Context context) {
+  static boolean isInUse(Layer layer, NodeName node, Context context) {
     return context.engines().of(layer).states(context).stream()
         .filter(state -> state.layer().equals(layer.name()) && state.node().equals(node))
         .anyMatch(LayerState::isInUse);

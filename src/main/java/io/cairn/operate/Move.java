@@ -2,6 +2,7 @@ package io.cairn.operate;
 
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Activatable;
+import io.cairn.engine.AdminStates;
 import io.cairn.engine.Context;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
@@ -170,9 +171,7 @@ public final class Move {
       }
       Optional<Finding> obstacle = obstacle(context, shift);
       if (obstacle.isPresent()) {
-        Finding found = obstacle.get();
-        return new Prospect.Impossible(
-            "%s: %s. %s".formatted(found.code(), found.seen(), found.why()), found.correction());
+        return impossible(obstacle.get());
       }
       Optional<LayerState> target = state(context, shift.resource(), shift.to());
       if (target.isEmpty() || target.get().health() != Health.OK) {
@@ -205,7 +204,15 @@ public final class Move {
         PacemakerOperations.isStillMember(to, context)
             .map(guard -> guardFirstStep(plan, to, guard))
             .orElse(plan);
-    return new Prospect.Possible(base, from, to, shifts, guarded, vm);
+    return new AdminStates(context)
+        .obstacle(ResourceRelocation.walk(context, shifts).steps())
+        .map(Move::impossible)
+        .orElseGet(() -> new Prospect.Possible(base, from, to, shifts, guarded, vm));
+  }
+
+  private static Prospect impossible(Finding found) {
+    return new Prospect.Impossible(
+        "%s: %s. %s".formatted(found.code(), found.seen(), found.why()), found.correction());
   }
 
   private static Optional<Finding> obstacle(Context context, ResourceRelocation shift) {
@@ -216,9 +223,13 @@ public final class Move {
                     context.engines().of(layer) instanceof Activatable engine
                         ? engine.startObstacle(layer, shift.to(), context).stream()
                         : Stream.empty());
-    return Stream.concat(
+    return Stream.of(
             PacemakerOperations.moveObstacle(shift.resource(), shift.to(), context).stream(),
+            shift.layers().stream()
+                .map(new AdminStates(context)::disagreement)
+                .flatMap(Optional::stream),
             ofLayers)
+        .flatMap(found -> found)
         .findFirst();
   }
 

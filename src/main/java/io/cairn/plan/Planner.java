@@ -2,6 +2,7 @@ package io.cairn.plan;
 
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Finding.Severity;
+import io.cairn.engine.AdminStates;
 import io.cairn.engine.Context;
 import io.cairn.engine.Engine;
 import io.cairn.engine.HandOver;
@@ -52,23 +53,34 @@ public final class Planner {
     if (findings.stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {
       return new Result(selection, PartialPlan.NONE, findings);
     }
+    AdminStates states = new AdminStates(context);
     List<Step> steps =
-        context.engines().all().stream().flatMap(engine -> engine.plan(context).stream()).toList();
+        context.engines().all().stream()
+            .flatMap(engine -> engine.plan(context).stream())
+            .filter(step -> !states.excludes(step))
+            .toList();
     List<Finding> objections = handOver.map(it -> it.objections(steps, context)).orElse(List.of());
     if (!objections.isEmpty()) {
-      return new Result(
-          selection,
-          PartialPlan.NONE,
-          Stream.concat(objections.stream(), findings.stream()).toList());
+      return refused(selection, objections, findings);
     }
     Plan plan = Plan.of(handOver.map(it -> it.around(steps, context)).orElse(steps));
-    return new Result(selection, selection.of(plan, context.cluster()), findings);
+    PartialPlan part = selection.of(plan, context.cluster());
+    return states
+        .obstacle(part.plan().steps())
+        .map(obstacle -> refused(selection, List.of(obstacle), findings))
+        .orElseGet(() -> new Result(selection, part, findings));
+  }
+
+  private static Result refused(Selection selection, List<Finding> errors, List<Finding> others) {
+    return new Result(
+        selection, PartialPlan.NONE, Stream.concat(errors.stream(), others.stream()).toList());
   }
 
   /** The findings of all engines, errors first. */
   public static List<Finding> findings(Context context) {
     UnansweredProbes unanswered = new UnansweredProbes(context);
     List<Finding> findings = new ArrayList<>(unanswered.findings());
+    findings.addAll(new AdminStates(context).findings());
     for (Engine engine : context.engines().all()) {
       findings.addAll(engine.check(context.cluster()));
       findings.addAll(unanswered.check(engine));

@@ -1,6 +1,7 @@
 package io.cairn.survey;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.engine.fact.AdminState;
 import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.fact.BlockDevices.Access;
 import io.cairn.engine.fact.BlockDevices.Device;
@@ -48,8 +49,9 @@ final class CommonFacts {
       echo ---; cat /etc/os-release
       echo ---; awk '{ file = "/sys/module/" $1 "/version"; version = ""
         getline version < file; close(file); print $1, version }' /proc/modules
-      echo ---; dpkg-query -W -f '${Package}\\t${Version}\\t${db:Status-Status}\\n' 2>/dev/null || true\
-      """;
+      echo ---; dpkg-query -W -f '${Package}\\t${Version}\\t${db:Status-Status}\\n' 2>/dev/null || true
+      """
+          + AdminState.PROBE;
 
   // The writers of block devices: processes (the link of a descriptor that is open for writing has
   // write permission, proc(5)) and loop devices. lsblk shows neither, and neither opens the device

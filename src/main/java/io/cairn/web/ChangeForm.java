@@ -34,6 +34,8 @@ record ChangeForm(Fields fields) {
       case "move" -> move(field("move").split(" ", -1));
       case "maintain" -> new ChangeRequest.Maintain(node(field("node")));
       case "maintain-done" -> new ChangeRequest.EndMaintenance(node(field("node")));
+      case "pause" -> new ChangeRequest.Pause(layer(field("layer")));
+      case "resume" -> new ChangeRequest.Resume(layer(field("layer")));
       case "snapshot" -> new ChangeRequest.Snapshot(layer(field("layer")), snapshot(field("name")));
       case "backup" -> new ChangeRequest.Backup(layerOrAll());
       case "restore-test" -> new ChangeRequest.RestoreTest(layerOrAll());

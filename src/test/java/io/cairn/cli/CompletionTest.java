@@ -43,7 +43,7 @@ class CompletionTest {
 
   @Test
   void commandsAndThoseBelowThem() throws IOException {
-    assertThat(completed("st")).containsExactly("status");
+    assertThat(completed("st")).containsExactly("status", "stop", "start");
     assertThat(completed("")).contains("plan", "apply", "lab", "clone", "help");
     assertThat(completed("snapshot", ""))
         .containsExactlyInAnyOrder("create", "list", "restore", "delete");

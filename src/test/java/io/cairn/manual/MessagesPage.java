@@ -71,7 +71,8 @@ final class MessagesPage {
           Map.entry("RAID", "RAID arrays"),
           Map.entry("SERVICE", "services"),
           Map.entry("EXPORT", "NFS, SMB and iSCSI exports"),
-          Map.entry("SNAP", "scheduled snapshots"));
+          Map.entry("SNAP", "scheduled snapshots"),
+          Map.entry("STATE", "stopped and paused layers"));
 
   private static final Pattern PAGE = Pattern.compile("docs/([\\w-]+\\.md), \"([^\"]+)\"");
 

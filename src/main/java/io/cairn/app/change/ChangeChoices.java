@@ -8,6 +8,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.NodeName;
+import io.cairn.operate.LayerControl;
 import io.cairn.operate.Snapshots;
 import java.util.List;
 import java.util.Set;
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
 public record ChangeChoices(
     List<ChangeRequest.Move> moves,
     List<NodeName> nodes,
+    List<LayerName> pausable,
     List<LayerName> snapshots,
     List<LayerName> backups) {
 
@@ -29,6 +31,7 @@ public record ChangeChoices(
     return new ChangeChoices(
         moves(cluster, states),
         List.copyOf(cluster.nodes().keySet()),
+        cluster.layers().values().stream().filter(LayerControl::supports).map(Layer::name).toList(),
         cluster.layers().values().stream()
             .filter(new Snapshots(context)::supports)
             .map(Layer::name)

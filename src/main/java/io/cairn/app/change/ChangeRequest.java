@@ -1,6 +1,7 @@
 package io.cairn.app.change;
 
 import io.cairn.app.ApplyCluster;
+import io.cairn.app.ControlLayer;
 import io.cairn.app.MaintainNode;
 import io.cairn.app.ManageBackups;
 import io.cairn.app.ManageSnapshots;
@@ -21,6 +22,10 @@ public sealed interface ChangeRequest {
 
   record EndMaintenance(NodeName node) implements ChangeRequest {}
 
+  record Pause(LayerName layer) implements ChangeRequest {}
+
+  record Resume(LayerName layer) implements ChangeRequest {}
+
   record Snapshot(LayerName layer, SnapshotName name) implements ChangeRequest {}
 
   /** Without a layer, of all layers. */
@@ -37,6 +42,8 @@ public sealed interface ChangeRequest {
       case Move(var layer, var to) -> "cairn move " + layer + " " + to;
       case Maintain(var node) -> "cairn maintain " + node;
       case EndMaintenance(var node) -> "cairn maintain " + node + " --done";
+      case Pause(var layer) -> "cairn pause " + layer;
+      case Resume(var layer) -> "cairn resume " + layer;
       case Snapshot(var layer, var name) -> "cairn snapshot create " + layer + " " + name;
       case Backup(var layer) -> "cairn backup run" + layer.map(it -> " " + it).orElse("");
       case RestoreTest(var layer) -> "cairn backup verify" + layer.map(it -> " " + it).orElse("");
@@ -53,6 +60,10 @@ public sealed interface ChangeRequest {
           new MaintainNode(invocation, node.text(), /* offline= */ false).begin();
       case EndMaintenance(var node) ->
           new MaintainNode(invocation, node.text(), /* offline= */ false).end();
+      case Pause(var layer) ->
+          new ControlLayer(invocation, layer.text(), /* isDryRun= */ false).pause();
+      case Resume(var layer) ->
+          new ControlLayer(invocation, layer.text(), /* isDryRun= */ false).resume();
       case Snapshot(var layer, var name) ->
           new ManageSnapshots(invocation, /* isDryRun= */ false)
               .create(layer.text(), name.text(), Optional.empty());

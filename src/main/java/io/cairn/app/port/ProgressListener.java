@@ -1,5 +1,6 @@
 package io.cairn.app.port;
 
+import io.cairn.diagnostic.Finding;
 import io.cairn.operate.ClusterConnection;
 import io.cairn.run.Journal;
 
@@ -18,6 +19,11 @@ public interface ProgressListener extends ClusterConnection.Watcher, Pausable, A
 
   /** Makes an interruption run that action and exit normally. */
   void onInterruption(Runnable action);
+
+  @Override
+  default void refuse(Finding obstacle) {
+    throw UserException.refused(obstacle);
+  }
 
   @Override
   void close();

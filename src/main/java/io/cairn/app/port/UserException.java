@@ -1,5 +1,7 @@
 package io.cairn.app.port;
 
+import io.cairn.diagnostic.Finding;
+
 /** An error that the user can correct; shown as its message alone, without a stack trace. */
 public final class UserException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -20,5 +22,12 @@ public final class UserException extends RuntimeException {
   /** A request that cannot be met, with the correction. */
   public static UserException refused(String why, String correction) {
     return new UserException(why + "\n" + correction + "\nNothing was changed.");
+  }
+
+  /** The error for a finding that prevents the next plan. */
+  public static UserException refused(Finding obstacle) {
+    return new UserException(
+        "%s: %s. %s\n%s"
+            .formatted(obstacle.code(), obstacle.seen(), obstacle.why(), obstacle.correction()));
   }
 }

@@ -132,7 +132,8 @@ public record Invocation(
     }
   }
 
-  private static String user() {
+  /** The operator, as in {@code root on desk}. */
+  public static String user() {
     try {
       return System.getProperty("user.name") + " on " + InetAddress.getLocalHost().getHostName();
     } catch (UnknownHostException _) {

@@ -96,7 +96,7 @@ record ContainerSnapshot(Layer.Lxc layer, NodeName node, Context context)
       steps.add(run.stop());
     }
     steps.add(takePlace(name));
-    if (up || context.activeOn(layer).contains(node)) {
+    if (context.mayStart(layer, node) && (up || context.activeOn(layer).contains(node))) {
       steps.add(run.start());
     }
     return steps;

@@ -130,7 +130,9 @@ record SnapshotSet(Layer.FileSystem layer, NodeName node, Context context)
       if (up) {
         steps.add(run.stop());
       }
-      starts.add(run.start());
+      if (context.mayStart(container, node)) {
+        starts.add(run.start());
+      }
     }
     steps.add(takePlace(name, containers));
     steps.addAll(starts);

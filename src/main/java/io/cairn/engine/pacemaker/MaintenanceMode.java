@@ -86,6 +86,33 @@ public final class MaintenanceMode {
         .toList();
   }
 
+  /**
+   * The command that keeps the resources below a paused layer in maintenance mode, for as long as
+   * that node is up; none without Pacemaker.
+   */
+  public static List<Command> pause(Layer layer, NodeName node, Cluster cluster) {
+    return forPaused("pause", layer, node, cluster);
+  }
+
+  /** The command that undoes {@link #pause}; any node can run it. */
+  public static List<Command> resume(Layer layer, NodeName node, Cluster cluster) {
+    return forPaused("resume", layer, node, cluster);
+  }
+
+  private static List<Command> forPaused(String verb, Layer layer, NodeName node, Cluster cluster) {
+    List<String> ids =
+        Members.of(cluster).filter(members -> members.nodes().contains(node)).stream()
+            .flatMap(members -> members.resources().stream())
+            .filter(resource -> cluster.upFrom(resource).contains(layer))
+            .flatMap(resource -> cluster.groupOf(resource).members().stream())
+            .map(Cib::id)
+            .distinct()
+            .toList();
+    List<String> argv = new ArrayList<>(List.of("sh", Scripts.HOLD, verb, layer.name().text()));
+    argv.addAll(ids);
+    return ids.isEmpty() ? List.of() : List.of(new Command.Exec(argv));
+  }
+
   /** Whether any resource is in maintenance mode now. */
   public static boolean isOn(Context context) {
     return PacemakerOperations.members(context.cluster()).stream()

@@ -265,9 +265,18 @@ record PacemakerFacts(
 
   /** Whether a Cairn command has requested maintenance mode, which then ends with the command. */
   boolean hasLease() {
+    return hasMetaAttributes("hold-");
+  }
+
+  /** Whether {@code cairn pause} has requested maintenance mode. */
+  boolean hasPause() {
+    return hasMetaAttributes("pause.");
+  }
+
+  private boolean hasMetaAttributes(String idPrefix) {
     return configuration.stream()
         .flatMap(all -> all.all("meta_attributes").stream())
-        .anyMatch(set -> set.attributes().getOrDefault("id", "").startsWith("hold-"));
+        .anyMatch(set -> set.attributes().getOrDefault("id", "").startsWith(idPrefix));
   }
 
   /**

@@ -111,6 +111,13 @@ public final class PacemakerOperations {
         .flatMap(seen -> new PlacementRules(context, resource, seen).moveObstacle());
   }
 
+  /** Whether that node runs Pacemaker with scripts of another version, which 'apply' updates. */
+  public static boolean hasOutdatedScripts(NodeName node, Context context) {
+    return Members.of(context.cluster()).filter(members -> members.nodes().contains(node)).stream()
+        .flatMap(members -> Scripts.fixed(members).stream())
+        .anyMatch(file -> context.facts(node).filter(facts -> !file.isIn(facts)).isPresent());
+  }
+
   /** Whether the node's only problem is that it is in standby. */
   public static boolean isOnlyStandby(NodeState state) {
     return PacemakerRules.isOnlyStandby(state.findings());

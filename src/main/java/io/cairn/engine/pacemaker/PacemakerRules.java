@@ -3,9 +3,11 @@ package io.cairn.engine.pacemaker;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
+import io.cairn.engine.AdminStates;
 import io.cairn.engine.Context;
 import io.cairn.engine.Health;
 import io.cairn.engine.NodeState;
+import io.cairn.engine.fact.AdminState;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import java.util.ArrayList;
@@ -66,8 +68,10 @@ record PacemakerRules(Context context, Members members) {
     renumbered(node).ifPresent(findings::add);
     new RollingRestart(context, members).refusal().ifPresent(findings::add);
     members.nodes().forEach(other -> findings.addAll(about(other, node, seen)));
-    if (seen.isHeld()) {
-      findings.add(seen.hasLease() ? held(node) : leftUnmanaged(node));
+    if (seen.isHeld() && seen.hasLease()) {
+      findings.add(held(node));
+    } else if (seen.isHeld() && !(seen.hasPause() && hasPausedLayer())) {
+      findings.add(leftUnmanaged(node));
     }
     if (members.haveWatchdogs() && seen.ignoresWatchdogs()) {
       findings.add(
@@ -91,6 +95,13 @@ record PacemakerRules(Context context, Members members) {
       }
     }
     return findings;
+  }
+
+  private boolean hasPausedLayer() {
+    AdminStates states = new AdminStates(context);
+    return states.layers().stream()
+        .flatMap(layer -> states.of(layer).stream())
+        .anyMatch(state -> state.kind() == AdminState.Kind.PAUSED);
   }
 
   private static Finding held(NodeName node) {

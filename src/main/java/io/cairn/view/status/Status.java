@@ -1,6 +1,7 @@
 package io.cairn.view.status;
 
 import io.cairn.diagnostic.Finding;
+import io.cairn.engine.AdminStates;
 import io.cairn.engine.Context;
 import io.cairn.engine.Engine;
 import io.cairn.engine.LayerState;
@@ -71,7 +72,10 @@ public record Status(
         context.cluster(),
         selection,
         context.observed(),
-        engines.stream().flatMap(e -> unanswered.states(e).stream()).toList(),
+        engines.stream()
+            .flatMap(e -> unanswered.states(e).stream())
+            .map(new AdminStates(context)::shown)
+            .toList(),
         Stream.concat(
                 unanswered.nodeStates().stream(),
                 engines.stream().flatMap(e -> unanswered.nodeStates(e).stream()))

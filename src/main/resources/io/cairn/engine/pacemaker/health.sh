@@ -159,11 +159,19 @@ judge_check() {
   fi
 }
 
+is_stopped_or_paused() {
+  set -- "/etc/systemd/system/$1.d"/cairn-state-*.conf
+  [ -e "$1" ]
+}
+
 # Sets $failed to words KIND:UNIT, where KIND is ended, silent or fatal; and $pending if a result is still outstanding.
 examine() { # [units-only]
   failed='' pending='' checked='' mounts=''
   read_clock
-  examined=$(units)
+  examined=''
+  for unit in $(units); do
+    if is_stopped_or_paused "$unit"; then forget_checks "$unit"; else examined="$examined $unit"; fi
+  done
   # shellcheck disable=SC2086
   show_units $examined > "$run/unit-$resource"
   for unit in $examined; do

@@ -1,8 +1,9 @@
 #!/bin/sh
-# sh pacemaker.sh hold ID... | go-on
+# sh pacemaker.sh hold ID... | go-on | pause LAYER ID... | resume LAYER ID...
 # Run by Cairn: the resources that a command changes are in maintenance mode until that command ends. Fencing, and all other
 # resources, stay with Pacemaker. The mode is a lease, a rule with an end date that this node renews (Pacemaker Explained,
 # "Rules"): so it also ends when all nodes lose power meanwhile.
+# A paused layer has a lease of its own, which ends with its node: the other layers then fail over.
 # shellcheck disable=SC2154
 set -eu
 export LC_ALL=C
@@ -15,12 +16,12 @@ whole_cluster() { crm_attribute --type crm_config --set-name cairn-options --att
 held() { cibadmin --query --scope resources | sed -n 's/.*<meta_attributes [^>]*id="hold-\([^"]*\)".*/\1/p'; }
 lease_end() { date -u -d "$((120 + 2 * settled)) seconds" '+%Y-%m-%d %H:%M:%SZ'; }
 
-hold() {
+lease() { # ID NAME
   cibadmin --query --xpath "//primitive[@id='$1']" > /dev/null 2>&1 || return 0
   cibadmin --modify --allow-create --scope resources --xml-text "<primitive id='$1'>
-    <meta_attributes id='hold-$1' score='INFINITY'>
-      <rule id='hold-rule-$1' score='0'><date_expression id='hold-end-$1' operation='lt' end='$(lease_end)'/></rule>
-      <nvpair id='hold-mode-$1' name='maintenance' value='true'/>
+    <meta_attributes id='$2-$1' score='INFINITY'>
+      <rule id='$2-rule-$1' score='0'><date_expression id='$2-end-$1' operation='lt' end='$(lease_end)'/></rule>
+      <nvpair id='$2-mode-$1' name='maintenance' value='true'/>
     </meta_attributes>
   </primitive>"
 }
@@ -95,7 +96,7 @@ case $verb in
     # start the unit that ends the hold first, because Cairn may be killed at any moment; an earlier command's may just be exiting
     systemd-run --quiet --collect --unit="cairn-pacemaker-goes-on-$$" --property=Restart=on-failure \
       --property=RestartSec=10 sh "$0" follow
-    for id; do hold "$id"; done
+    for id; do lease "$id" hold; done
     # a resource must not be moved to a node whose ban has outlived its resync
     /usr/lib/ocf/resource.d/cairn/node lift-bans
     await_idle || await_agent ;;
@@ -120,6 +121,27 @@ case $verb in
   go-on)
     reprobe
     release ;;
+  pause)
+    layer=$1
+    systemctl --quiet is-active "cairn-pause-$layer.service" ||
+      systemd-run --quiet --collect --unit="cairn-pause-$layer" --property=Restart=on-failure sh "$0" stay-paused "$@"
+    systemctl --quiet is-active pacemaker.service || exit 0
+    shift
+    for id; do lease "$id" "pause.$layer"; done
+    await_idle || await_agent ;;
+  stay-paused)
+    layer=$1
+    shift
+    while sleep 30; [ -e "/run/cairn/paused/$layer" ]; do
+      for id; do lease "$id" "pause.$layer" || true; done
+    done ;;
+  resume)
+    layer=$1
+    shift
+    systemctl stop "cairn-pause-$layer.service" 2> /dev/null || true
+    systemctl --quiet is-active pacemaker.service || exit 0
+    for id; do cibadmin --delete --scope resources --xml-text "<meta_attributes id='pause.$layer-$id'/>"; done
+    await_idle || true ;;
   take-over-cluster)
     ! whole_cluster --query || { reprobe; whole_cluster --delete; } ;;
 esac

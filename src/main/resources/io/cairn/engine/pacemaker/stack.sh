@@ -192,11 +192,20 @@ end_namespace_holders() {
   done
 }
 
+# A paused layer may start only where the administrator's work has been uninterrupted.
+end_work_in_progress() { # UNIT
+  for file in "/etc/systemd/system/$1.d"/cairn-state-*.conf; do
+    layer=${file##*/cairn-state-}
+    [ ! -e "$file" ] || rm -f "/run/cairn/paused/${layer%.conf}"
+  done
+}
+
 stop() {
   over=$(units)
   # of a mounted unit, systemd shows the source from the mount table (src/core/dbus-mount.c)
   devices=$(for unit in $over; do case $unit in *.mount) systemctl show --property=What --value -- "$unit" ;; esac; done)
   for unit in $over; do
+    end_work_in_progress "$unit"
     [ ! -e "$run/silent-$unit" ] || [ ! -e "$run/answered-$unit" ] || terminate "$unit"
   done
   # from the top down, by the units' own order; DRBD last, when nothing needs it any more

@@ -21,7 +21,7 @@ for part in / /usr /var /opt; do
 done
 cd "$run/root"
 units=etc/systemd/system
-rm -r -f -- $units/*.target.wants "$units/$unit.d/cairn.conf" etc/fstab etc/crypttab var/log/journal
+rm -r -f -- $units/*.target.wants "$units/$unit.d/cairn.conf" $units/*.d/cairn-state-*.conf etc/fstab etc/crypttab var/log/journal
 mkdir -p ".$place"
 mount --bind "$from$place" ".$place"
 printf '%s\n' "$ready" > cairn-ready
