@@ -121,8 +121,8 @@ public record LayerControl(Context context, Layer layer) {
   public Plan startPaused(String who) {
     boolean hasRebooted =
         activeNodes().stream()
-            .anyMatch(
-                node -> states().on(layer.name(), node).filter(AdminState::isSameBoot).isEmpty());
+            .flatMap(node -> states().on(layer.name(), node).stream())
+            .anyMatch(state -> !state.isSameBoot());
     return (hasRebooted ? pause(who) : Plan.EMPTY).then(onActiveNodes(this::starts));
   }
 

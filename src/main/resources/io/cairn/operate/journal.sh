@@ -1,5 +1,6 @@
 ## Prints journal entries as JSON. Matches on one field are alternatives, and so are those around a "+" (journalctl(1)).
-set -- _TRANSPORT=kernel +
+# early in a boot, systemd logs through the kernel too
+set -- _TRANSPORT=kernel SYSLOG_IDENTIFIER=kernel +
 # the announcement of a reboot or a shutdown (systemd, sd-messages.h, SD_MESSAGE_SHUTDOWN)
 set -- "$@" MESSAGE_ID=98268866d1d54a499c4e98921d93bc40 +
 # shellcheck disable=SC2043 # the parameters are lists

@@ -90,6 +90,14 @@ class AdminStatesTest {
   }
 
   @Test
+  void resumeOfAReturnedStandbyDoesNotPauseTheActiveNode() throws IOException {
+    Context context = context("", PAUSED, "active");
+    LayerControl control = new LayerControl(context, service(context));
+    assertThat(ids(control.startPaused("root").then(control.resume())))
+        .containsExactly("db/start@db1", "db/clear-state@db2");
+  }
+
+  @Test
   void stopMarksTheStandbyFirst() throws IOException {
     Context context = PlanCasesTest.context(HEALTHY);
     LayerControl control = new LayerControl(context, service(context));

@@ -36,9 +36,10 @@ record Drift(Layer.Service layer, Context context) {
   /** Beginnings of names that say nothing about the service. */
   private static final Set<String> GENERIC = Set.of("default", "systemd", "python3", "cairn");
 
-  /** The backups of dpkg, ucf and editors, and keys that identify a node. */
+  /** The backups of dpkg, ucf and editors, keys that identify a node, and admin states. */
   private static final Pattern IGNORED =
-      Pattern.compile(".*(?:\\.(?:dpkg-\\w+|ucf-\\w+|bak|orig|sw[a-p])|~)|/etc/ssh/ssh_host_.*");
+      Pattern.compile(
+          ".*(?:\\.(?:dpkg-\\w+|ucf-\\w+|bak|orig|sw[a-p])|~)|/etc/ssh/ssh_host_.*|.*/cairn-state-[^/]*");
 
   /** The names of its unit and packages, and their first words: mariadb for mariadb-server. */
   private static SortedSet<String> names(Layer.Service layer) {
