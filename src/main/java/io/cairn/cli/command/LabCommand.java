@@ -122,16 +122,18 @@ public final class LabCommand {
   enum PowerAction {
     ON,
     OFF,
-    CYCLE
+    CYCLE,
+    PAUSE,
+    RESUME
   }
 
   @Command(
       name = "power",
-      description = "Powers a lab VM off without a shutdown, on, or both.",
+      description = "Powers a lab VM off without a shutdown, or on; or pauses it.",
       footer = {"  cairn lab power off node1", "  cairn lab power cycle node2"})
   int power(
       @Mixin FileOption options,
-      @Parameters(index = "0", paramLabel = "on|off|cycle", description = "cycle: off, then on")
+      @Parameters(index = "0", paramLabel = "on|off|cycle|pause|resume", description = "cycle: off, then on; pause: stop its CPU and its watchdog")
           PowerAction action,
       @Parameters(index = "1", paramLabel = "NODE", description = "a node of the file")
           String name) {
@@ -141,6 +143,8 @@ public final class LabCommand {
     switch (action) {
       case ON -> lab.power(node, Power.ON);
       case OFF -> lab.power(node, Power.OFF);
+      case PAUSE -> lab.pause(node);
+      case RESUME -> lab.resume(node);
       case CYCLE -> {
         lab.power(node, Power.OFF);
         lab.power(node, Power.ON);
@@ -295,6 +299,7 @@ public final class LabCommand {
 
   enum DiskAction {
     FAIL,
+    HANG,
     HEAL,
     REPLACE,
     GROW
@@ -304,7 +309,8 @@ public final class LabCommand {
       name = "disk",
       description = {
         "Breaks, repairs, replaces or grows a disk of a lab VM.",
-        "A failed disk answers every request with an I/O error, a replaced one is blank, and a grown one keeps its data."
+        "A failed disk answers every request with an I/O error, a replaced one is blank, and a grown one keeps its data.",
+"A hung disk stops answering until it is healed, or its VM is reset."
       },
       footer = {
         "  cairn lab disk fail node1 store1",
@@ -313,7 +319,7 @@ public final class LabCommand {
       })
   int disk(
       @Mixin FileOption options,
-      @Parameters(index = "0", paramLabel = "fail|heal|replace|grow", description = "the action")
+      @Parameters(index = "0", paramLabel = "fail|hang|heal|replace|grow", description = "the action")
           DiskAction action,
       @Parameters(index = "1", paramLabel = "NODE", description = "a node of the file") String node,
       @Parameters(
@@ -336,6 +342,7 @@ public final class LabCommand {
     Lab lab = lab(cluster);
     switch (action) {
       case FAIL -> lab.disk(name, disk, DiskHealth.FAILING);
+      case HANG -> lab.hang(name, disk);
       case HEAL -> lab.disk(name, disk, DiskHealth.WORKING);
       case REPLACE -> lab.disk(name, disk, DiskHealth.REPLACED);
       case GROW -> lab.enlarge(name, disk, size(String.valueOf(size)));

@@ -1,5 +1,6 @@
 package io.cairn.provider.lab;
 
+import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.graph.unit.Size;
 import io.cairn.provider.lab.local.LabFailure;
@@ -42,6 +43,7 @@ record DiskFault(LabDirectory.NodeDirectory node) {
     String disk = serial(named);
     boolean isFailed = health(disk) == DiskHealth.FAILING;
     try (Qmp qmp = node.connect()) {
+      throttle(qmp, disk, 0);
       switch (wanted) {
         case FAILING -> {
           if (!isFailed) {
@@ -66,6 +68,24 @@ record DiskFault(LabDirectory.NodeDirectory node) {
     } catch (IOException e) {
       throw new LabFailure("Could not change disk " + disk + " in " + node.path(), e);
     }
+  }
+
+  /** One more request passes; the next waits a second for each of its bytes (QEMU, docs/throttle.txt). */
+  void hang(String named) {
+    try (Qmp qmp = node.connect()) {
+      throttle(qmp, serial(named), 1);
+    } catch (IOException e) {
+      throw new LabFailure("Could not change disk " + named + " in " + node.path(), e);
+    }
+  }
+
+  /** 0 lifts the limit. */
+  private static void throttle(Qmp qmp, String disk, int bytesPerSecond) {
+    Map<String, Object> limits = new HashMap<>();
+    limits.put("id", "/machine/peripheral/device-" + disk + "/virtio-backend");
+    limits.put("bps", bytesPerSecond);
+    List.of("bps_rd", "bps_wr", "iops", "iops_rd", "iops_wr").forEach(key -> limits.put(key, 0));
+    qmp.execute("block_set_io_throttle", limits);
   }
 
   /**

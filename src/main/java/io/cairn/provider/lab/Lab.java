@@ -314,6 +314,13 @@ public final class Lab {
     new DiskFault(directory.node(node)).set(disk, wanted);
   }
 
+  /** Makes a disk stop answering, until {@link #disk} or the node's next boot. */
+  public void hang(NodeName node, String disk) {
+    requireNode(node);
+    requirePower(node);
+    new DiskFault(directory.node(node)).hang(disk);
+  }
+
   /**
    * Enlarges a disk of a running node, keeping its data.
    *
