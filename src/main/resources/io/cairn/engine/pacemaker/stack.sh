@@ -65,26 +65,93 @@ restart() { # UNIT
 }
 
 # A unit is restarted in place once in ten minutes. The next time Pacemaker restarts the whole stack, and finally moves it.
-# While a file system is full it is restarted once a minute, and that does not count.
+# While the stack stays here in any case, the unit is restarted once a minute, and that does not count.
 recover() { # KIND UNIT
   read_repair "$2"
   case $1:$repair in
-    fatal:*) [ -n "$full" ]; return ;;
+    fatal:*) return 1 ;;
     silent:) terminate "$2" ;;
     silent:*) timeout 20 sh -c "$repair" && say warning "$2 was repaired"; return ;;
   esac
   stamp=$run/restarted-$2 minutes=10
-  [ -z "$full" ] || stamp=$run/retried-$2 minutes=1
-  [ -z "$(find "$stamp" -mmin "-$minutes" 2> /dev/null)" ] || { [ -n "$full" ]; return; }
+  [ -z "$stays" ] || stamp=$run/retried-$2 minutes=1
+  ! is_recent "$stamp" $minutes || return 1
   : > "$stamp"
   say warning "restarting $2"
   restart "$2"
 }
 
-# The other node has the same full file system, and after failures on both it would not even be mounted to free space.
-is_blocked_by_space() {
+is_recent() { [ -n "$(find "$1" -mmin "-$2" 2> /dev/null)" ]; } # FILE MINUTES
+
+# False for a dual-primary resource, and for a stacked one, whose peer is the third node.
+has_standby() {
+  case "${OCF_RESKEY_CRM_meta_clone_max:-1}: $resources " in 1:*" $resource "*) ;; *) return 1 ;; esac
+}
+
+# The peer's attributes are deleted when its Pacemaker leaves the cluster.
+can_peer_take_over() {
+  attrd_updater --query --node "$peer" --name "cairn-replica-$resource" 2> /dev/null | grep -q -E 'value="(uptodate|usable)"' &&
+    is_unbanned "$peer" && ! crm_standby --query --quiet --node "$peer" 2> /dev/null | grep -q -i -x -E 'on|true|yes|y|1'
+}
+
+# The peer's fail count has reached migration-threshold. That count expires, so each unit keeps the verdict until it has
+# not failed for ten minutes.
+has_failed_on_both() {
+  for failure in $failed; do
+    is_recent "$run/broken-${failure#*:}" 10 ||
+      crm_failcount --query --quiet --resource "cairn-$resource" --node "$peer" 2> /dev/null | grep -q -x -E '[3-9]|[0-9]{2,}|INFINITY' ||
+      return 1
+    touch "$run/broken-${failure#*:}"
+  done
+}
+
+# After failures on both nodes, Pacemaker would leave all layers stopped, and the files that need repair unmounted.
+is_failover_useless() {
   case $failed in *fatal:*.mount* | *ended:*.mount*) return 1 ;; esac
-  is_full && say err 'a file system is full: not failing over'
+  if is_full; then
+    say err 'a file system is full: not failing over'
+  elif ! has_standby; then
+    return 1
+  elif has_failed_on_both; then
+    say err "failed on $peer too: the other layers stay up"
+  else
+    ! can_peer_take_over && say err "$peer cannot take over: the other layers stay up"
+  fi
+}
+
+# Whether the local disk has completed no request for two minutes, while clients wait (ap) for that disk (lo), and not for
+# the peer (pe). See DRBD User's Guide 8.4, "Performance indicators"; dw and dr count at completion (drbd_req.c, __req_mod).
+is_disk_hung() {
+  counters='' previous=''
+  [ -z "$state" ] || is_suspended || while read -r key rest; do
+    [ "$previous" != "$minor:" ] || counters=$rest
+    previous=$key
+  done < /proc/drbd
+  case $counters in '' | *' lo:0 '* | *' ap:0 '* | *' pe:'[1-9]*)
+    [ ! -e "$run/stalled-$resource" ] || rm -f "$run/stalled-$resource"
+    return 1 ;;
+  esac
+  read_clock
+  completed=${counters%% al:*} before=''
+  [ ! -s "$run/stalled-$resource" ] || read -r since before < "$run/stalled-$resource"
+  [ "$before" = "${completed#* dw:}" ] || { echo "$now ${completed#* dw:}" > "$run/stalled-$resource"; return 1; }
+  [ $((now - since)) -ge 120 ]
+}
+
+# A stop would wait for the hung disk, and DRBD's own disk-timeout can panic the kernel or corrupt memory (drbd.conf(5)).
+# Fencing ends all resources of the node, so each must be able to fail over.
+needs_fencing() {
+  is_disk_hung || return 1
+  say err 'the local disk has completed no request for two minutes'
+  [ -z "$(ls /run/cairn/paused 2> /dev/null)" ] && (
+    for resource in $resources; do
+      read_state
+      case $state in
+        'cs:Connected ro:Primary/'*'/UpToDate '* | 'cs:Verify'?' ro:Primary/'*'/UpToDate '*) can_peer_take_over || exit 1 ;;
+        *' ro:Primary/'* | *' ro:Secondary/Primary ds:UpToDate/'[!U]*) exit 1 ;;
+      esac
+    done
+  )
 }
 
 monitor() {
@@ -94,16 +161,17 @@ monitor() {
   # a probe only asks whether the stack is here, and changes nothing
   if [ "${OCF_RESKEY_CRM_meta_interval:-0}" = 0 ]; then
     examine units-only
-    [ -z "$failed" ] || is_blocked_by_space || { give_up; return 1; }
+    [ -z "$failed" ] || is_failover_useless || { give_up; return 1; }
     return 0
   fi
+  ! needs_fencing || { give_up; return 1; }
   examine
   [ -n "$failed$pending" ] || [ ! -e "$start_failure" ] || rm -f "$start_failure"
   [ -n "$failed" ] || return 0
-  reason=$last_words full=''
-  ! is_blocked_by_space || full=yes
+  reason=$last_words stays=''
+  ! is_failover_useless || stays=yes
   for failure in $failed; do
-    recover "${failure%%:*}" "${failure#*:}" || { give_up "$reason"; return 1; }
+    recover "${failure%%:*}" "${failure#*:}" || [ -n "$stays" ] || { give_up "$reason"; return 1; }
   done
 }
 
@@ -154,11 +222,9 @@ start() {
   # with a timeout, because a unit in a restart loop keeps the job open
   timeout 30 systemctl start -- "$target"
   while examine; [ -z "$failed" ] && [ -n "$pending" ]; do sleep 1; done
-  if [ -n "$failed" ] && ! is_blocked_by_space; then
-    [ "$(systemctl is-system-running)" = stopping ] || echo "$last_words" > "$start_failure"
-    give_up
-    return 1
-  fi
+  [ -n "$failed" ] || return 0
+  [ "$(systemctl is-system-running)" = stopping ] || echo "$last_words" > "$start_failure"
+  is_failover_useless || { give_up; return 1; }
 }
 
 # A process with an open file must not get the node fenced, which is what a failed stop does. If the kernel holds the
@@ -201,6 +267,7 @@ end_work_in_progress() { # UNIT
 }
 
 stop() {
+  ! needs_fencing || { give_up; return 1; }
   over=$(units)
   # of a mounted unit, systemd shows the source from the mount table (src/core/dbus-mount.c)
   devices=$(for unit in $over; do case $unit in *.mount) systemctl show --property=What --value -- "$unit" ;; esac; done)

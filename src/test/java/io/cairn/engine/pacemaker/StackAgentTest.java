@@ -1,5 +1,7 @@
 package io.cairn.engine.pacemaker;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -36,6 +38,9 @@ class StackAgentTest {
           --property=Wants,ConsistsOf) [ ! -e failed-part ] || printf 'part.service\\npart.service\\n' ;;
           is-failed) [ -e failed-part ] ;;
         esac""");
+    node.program("attrd_updater", "echo 'name=\"cairn-replica-r0\" host=\"b\" value=\"uptodate\"'");
+    node.program("crm_standby", "echo off");
+    node.program("crm_failcount", "echo 2");
     node.program("ask", "");
     node.program("sync", "");
     node.program("stat", "echo 100000 4096 1000 2000");
@@ -213,5 +218,60 @@ class StackAgentTest {
     node.program("systemctl", "echo inactive; exit 3");
     assertThat(monitorAt(1010)).isEqualTo(7);
     assertThat(node.calls()).hasSize(1);
+  }
+
+  @Test
+  void aUnitThatFailedOnThePeerTooIsRetriedHereAlsoAfterThatCountHasExpired() throws Exception {
+    service("failed", 0);
+    node.program("crm_failcount", "echo 3");
+    assertThat(node.run("stack.sh", "start")).isZero();
+    node.program("crm_failcount", "echo 0");
+    assertThat(monitorAt(1000)).isZero();
+    assertThat(monitorAt(1010)).isZero();
+    assertThat(node.calls()).containsOnlyOnce(RESTART);
+    node.program("sync", "exit 1");
+    assertThat(monitorAt(1020)).isEqualTo(1);
+  }
+
+  @Test
+  void aFailedUnitWaitsForThePeerToReturn() throws Exception {
+    service("failed", 0);
+    node.program("crm_standby", "echo on");
+    assertThat(node.run("stack.sh", "start")).isZero();
+    assertThat(monitorAt(1000)).isZero();
+    assertThat(monitorAt(1010)).isZero();
+    node.program("crm_standby", "echo off");
+    assertThat(monitorAt(1020)).isZero();
+    assertThat(monitorAt(1030)).isEqualTo(1);
+  }
+
+  private void requests(String state, int written, String pending) throws IOException {
+    node.write("proc/drbd", " 7: %s\n    ns:0 nr:0 dw:%d dr:8 al:1 bm:0 %s ep:1 wo:f oos:0\n".formatted(state, written, pending));
+  }
+
+  @Test
+  void aDiskThatCompletesNothingForTwoMinutesFailsTheMonitorAndTheStop() throws Exception {
+    requests(PRIMARY, 4, "lo:2 pe:0 ua:0 ap:2");
+    assertThat(monitorAt(1000)).isZero();
+    requests(PRIMARY, 8, "lo:2 pe:0 ua:0 ap:2");
+    assertThat(monitorAt(1100)).isZero();
+    assertThat(monitorAt(1210)).isZero();
+    assertThat(monitorAt(1220)).isEqualTo(1);
+    assertThat(node.run("stack.sh", "stop")).isEqualTo(1);
+    assertThat(node.calls()).noneMatch(call -> call.startsWith("systemctl stop"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    PRIMARY + ", lo:0 pe:0 ua:0 ap:2",
+    PRIMARY + ", lo:2 pe:1 ua:0 ap:2",
+    PRIMARY + ", lo:1 pe:0 ua:0 ap:0",
+    "cs:WFConnection ro:Primary/Unknown ds:UpToDate/Outdated C r-----, lo:2 pe:0 ua:0 ap:2",
+    "cs:SyncSource ro:Primary/Secondary ds:UpToDate/Inconsistent C r-----, lo:2 pe:0 ua:0 ap:2"
+  })
+  void aNodeIsFencedOnlyForItsOwnDiskAndWithACurrentPeer(String state, String pending) throws Exception {
+    requests(state, 4, pending);
+    assertThat(monitorAt(1000)).isZero();
+    assertThat(monitorAt(2000)).isZero();
   }
 }
