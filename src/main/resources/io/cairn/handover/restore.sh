@@ -1,7 +1,7 @@
 ## Step: removes Cairn's units without running their stop commands, and restores the former files.
 # shellcheck disable=SC2043 # the parameter is a list of words
 cd /etc/systemd/system || exit 1
-grep -r -l -s -x -F @header@ . /etc/apt/apt.conf.d/50cairn | while read -r file; do
+grep -r -l -s -x -F @header@ . /etc/apt/apt.conf.d/50cairn* | while read -r file; do
   find . -type l -name "${file##*/}" -delete
   rm -f -- "$file"
 done

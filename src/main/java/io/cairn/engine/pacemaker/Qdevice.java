@@ -43,22 +43,6 @@ record Qdevice(Context context, Members members, NodeName witness) {
           ExecStartPre=-/usr/bin/timeout 15 /bin/sh -c 'until corosync-quorumtool -s | grep -q "^Nodes: *2"; do sleep 1; done'
           """);
 
-  /**
-   * Debian's preinst of corosync-qdevice stops the daemon, and its postinst does not start it under
-   * systemd. The hook leaves it stopped while confirm.sh has suspended the witness's vote.
-   */
-  static final ManagedFile APT_HOOK =
-      ManagedFile.whole(
-          "/etc/apt/apt.conf.d/50cairn-qdevice",
-          """
-          # An upgrade of corosync-qdevice leaves the daemon stopped.
-          DPkg::Post-Invoke { "[ ! -L /etc/systemd/system/corosync.service.wants/corosync-qdevice.service ] || \
-          ! systemctl --quiet is-active corosync.service || \
-          systemctl --quiet is-active cairn-restore-witness.service || \
-          systemctl start --no-block corosync-qdevice.service || \
-          true"; };
-          """);
-
   private static final String SERVER = "corosync-qnetd.service";
   private static final String SERVER_DB = "/etc/corosync/qnetd/nssdb";
   private static final String CA = SERVER_DB + "/qnetd-cacert.crt";

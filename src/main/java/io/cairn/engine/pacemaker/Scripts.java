@@ -50,11 +50,12 @@ final class Scripts {
             program(FenceAgent.PATH, FenceAgent.TEXT),
             program(POWER_ON, text("power-on.sh")),
             fencePeer(),
-            script(HOLD, text("pacemaker.sh"))));
+            script(HOLD, text("pacemaker.sh")),
+AptHooks.RESTARTS));
     if (members.haveWatchdogs()) {
       all.add(Sbd.FALLBACK);
     }
-    members.witness().ifPresent(_ -> all.add(Qdevice.APT_HOOK));
+    members.witness().ifPresent(_ -> all.add(AptHooks.QDEVICE));
     if (members.haveFinalVote()) {
       all.add(Qdevice.DROP_IN);
     }
