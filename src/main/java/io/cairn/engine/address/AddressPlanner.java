@@ -28,6 +28,10 @@ record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
     return AddressUnit.name(layer, cluster());
   }
 
+  private AddressKeeper keeper() {
+    return new AddressKeeper(layer, node, cluster());
+  }
+
   List<Step> steps(NodeFacts facts) {
     List<Step> steps = new ArrayList<>();
     AddressFacts seen = AddressFacts.of(layer, facts);
@@ -46,6 +50,10 @@ record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
     ManagedFile file = AddressUnit.file(layer, node, cluster());
     boolean stays = Units.startsAtBoot(layer, cluster());
     List<Command> commands = new ArrayList<>();
+    if (keeper().isOutdated(facts)) {
+      // first, or the keeper would restore the former address
+      commands.add(keeper().remove());
+    }
     if (!file.isIn(facts)) {
       // once the unit file changes, stopping the running unit would delete the new address instead
       // of its own
@@ -65,6 +73,9 @@ record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
     }
     if (stays && !seen.enabled()) {
       commands.add(UnitCommands.enable(unit()));
+    }
+    if (keeper().isOutdated(facts)) {
+      commands.addAll(keeper().install());
     }
     if (commands.isEmpty()) {
       return Optional.empty();
@@ -170,6 +181,7 @@ record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
         .mark(PlanSymbol.DESTROY)
         .effect(Effect.DISRUPTIVE)
         .runs(
+            keeper().remove(),
             Command.script(
                 """
                 systemctl disable --quiet --now -- %1$s 2> /dev/null || true
