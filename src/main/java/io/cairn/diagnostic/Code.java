@@ -293,6 +293,7 @@ public enum Code implements MessageCode {
   NODE_PROBE_UNANSWERED("NODE-19", "Probe did not answer"),
   NODE_VERSIONS_DIFFER("NODE-20", "Different versions of a cluster package"),
   NODE_SLOW("NODE-21", "Node is slow"),
+  NODE_DISK_FAILING("NODE-22", "A disk predicts its failure"),
 
   NOTIFY_NOT_WATCHING("NOTIFY-01", "The watcher for alerts is not running"),
   NOTIFY_UNDELIVERED("NOTIFY-02", "Alerts cannot be delivered"),
@@ -328,6 +329,7 @@ public enum Code implements MessageCode {
   SERVICE_PACKAGES_DIFFER("SERVICE-05", "A service's packages differ between nodes"),
   SERVICE_CONFIGURATION_DIFFERS("SERVICE-06", "A service's configuration differs between nodes"),
   SERVICE_OTHER_DATABASE("SERVICE-07", "A standby would start another PostgreSQL cluster"),
+  SERVICE_CERTIFICATE_EXPIRED("SERVICE-08", "A standby would serve an expired certificate"),
 
   SNAP_FAILED("SNAP-01", "Scheduled snapshot failed"),
   SNAP_OVERDUE("SNAP-02", "No snapshot for three periods"),

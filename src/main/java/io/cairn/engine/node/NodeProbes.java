@@ -1,5 +1,6 @@
 package io.cairn.engine.node;
 
+import io.cairn.engine.Smart;
 import io.cairn.engine.NotifyMarker;
 import io.cairn.engine.fact.Distribution;
 import io.cairn.engine.fact.Probe;
@@ -32,7 +33,7 @@ final class NodeProbes {
     probes.add(
         new Probe(
             CANDIDATES,
-            String.join("\n", Needrestart.PROBE, NotifyMarker.SCRIPT, candidates(packages))));
+            String.join("\n", Needrestart.PROBE, NotifyMarker.SCRIPT, Smart.SCRIPT, candidates(packages))));
     probes.add(new Probe(TIME, TIME_SCRIPT, TimeFacts.UNITS));
     boolean hasLxc =
         Distribution.ALL.stream().map(packages).anyMatch(names -> names.contains("lxc"));

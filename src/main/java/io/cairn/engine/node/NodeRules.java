@@ -1,5 +1,7 @@
 package io.cairn.engine.node;
 
+import io.cairn.shell.Printable;
+import io.cairn.engine.Smart;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
@@ -48,7 +50,17 @@ final class NodeRules {
     findings.addAll(notInstallable(node, facts, missing));
     findings.addAll(freeSpace(node, facts, !missing.isEmpty()));
     findings.addAll(names(cluster, node, facts));
+    Smart.failing(facts.reply(NodeProbes.CANDIDATES).map(Reply::out).orElse("")).forEach(disk -> findings.add(failing(node, disk)));
     return findings;
+  }
+
+  private static Finding failing(NodeName node, String disk) {
+    return Finding.warning(Code.NODE_DISK_FAILING)
+        .at(Location.of(node))
+        .saw(Printable.line(disk), "a passed SMART health check")
+        .because(
+            "The disk may stop working at any time. Its layers need a complete array, an up-to-date peer or a backup.",
+            "Run 'cairn maintain %1$s', replace the disk, and correct its path in the cluster file. Then:\n  cairn apply; cairn maintain %1$s --done".formatted(node));
   }
 
   private static List<Finding> modules(NodeName node, NodeFacts facts) {

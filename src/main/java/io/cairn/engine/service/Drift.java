@@ -51,8 +51,8 @@ record Drift(Layer.Service layer, Context context) {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Shell that prints a digest of each configuration file. No text leaves the node. */
-  static String probe(Layer.Service layer) {
+  /** The files and directories that may hold the service's configuration. */
+  static List<String> places(Layer.Service layer) {
     SortedSet<String> places = new TreeSet<>();
     for (String name : names(layer)) {
       String directory =
@@ -64,10 +64,15 @@ record Drift(Layer.Service layer, Context context) {
       places.addAll(List.of("/etc/" + directory, "/etc/" + name + ".conf", "/etc/default/" + name));
     }
     places.add(Units.path(layer.unit()) + ".d");
+    return List.copyOf(places);
+  }
+
+  /** Shell that prints a digest of each configuration file. No text leaves the node. */
+  static String probe(Layer.Service layer) {
     return """
         find %s -xdev \\( -type f -size -2048 -exec sha256sum -- {} + \\) -o -type l -printf 'link %%l\\t%%p\\n' 2> /dev/null || true
         """
-        .formatted(Shell.join(List.copyOf(places)));
+        .formatted(Shell.join(places(layer)));
   }
 
   /** The differences of that node from the reference: the first active node. */

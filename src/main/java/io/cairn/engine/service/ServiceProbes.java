@@ -64,6 +64,7 @@ final class ServiceProbes {
     }
     script.append(new Listeners(layer, cluster).probe());
     script.append(Drift.probe(layer));
+    script.append(Certificates.probe(layer));
     script.append(PostgresqlClusters.probe(layer, cluster));
     script.append(Ids.probe(layer, ServiceUnit.mounts(layer, cluster)));
     return script.toString();

@@ -24,9 +24,9 @@ record ServiceStates(Layer.Service layer, Context context) {
             node ->
                 on(
                     node,
-                    Stream.concat(
+                    Stream.of(
                             findings.stream().filter(finding -> finding.location().isOn(node)),
-                            new PostgresqlClusters(layer, context).finding(node).stream())
+                            new PostgresqlClusters(layer, context).finding(node).stream(), new Certificates(layer, context).finding(node).stream()).flatMap(found -> found)
                         .toList()))
         .toList();
   }
