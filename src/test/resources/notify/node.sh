@@ -12,6 +12,8 @@ tool() {
   chmod +x "/usr/local/bin/$1"
 }
 for name in corosync-quorumtool crm_resource stonith_admin dmsetup journalctl systemctl ping; do tool $name '' 1; done
+printf '#!/bin/sh\n' > /usr/local/bin/smartctl
+chmod +x /usr/local/bin/smartctl
 
 # space LINE...: the rows of df, as in '/ 20% 3%'
 space() {

@@ -1,5 +1,6 @@
 package io.cairn.engine.notify;
 
+import io.cairn.engine.Engines;
 import io.cairn.engine.NotifyMarker;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Command;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The planner that installs, updates or removes the watcher of one node. */
-record NotifyPlanner(Cluster cluster, NodeName node, NodeFacts facts) {
+record NotifyPlanner(Cluster cluster, NodeName node, NodeFacts facts, Engines engines) {
   Optional<Step> step() {
     if (Watcher.runsOn(node, cluster)) {
       return cluster.notifications().flatMap(this::install);
@@ -32,7 +33,7 @@ record NotifyPlanner(Cluster cluster, NodeName node, NodeFacts facts) {
     // the settings first: their directory marks the node, also after an interrupted step
     List<ManagedFile> changed =
         Stream.of(
-                new WatcherSettings(cluster, receivers, node).file(),
+                new WatcherSettings(cluster, receivers, node, engines).file(),
                 Watcher.script(),
                 Watcher.unit())
             .filter(file -> !file.isIn(facts))

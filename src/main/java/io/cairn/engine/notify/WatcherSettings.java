@@ -1,5 +1,10 @@
 package io.cairn.engine.notify;
 
+import io.cairn.engine.Engines;
+import io.cairn.engine.readiness.HealthCheck;
+import io.cairn.engine.readiness.Monitored;
+import java.util.Optional;
+import io.cairn.engine.systemd.Units;
 import io.cairn.engine.fact.DeviceNames;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
@@ -17,11 +22,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The file that tells a node's watcher the receivers, and what to watch. */
-record WatcherSettings(Cluster cluster, Notify receivers, NodeName node) {
+record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines engines) {
   static final String PATH = Watcher.HOME + "/settings";
 
   /** The usage from which a pool is reported, unless it extends itself only later. */
   private static final int POOL_PERCENT = 90;
+
+  /** The time for which a layer may fail, unless its own timeout is longer: a restart needs no alert. */
+  private static final long WORKLOAD_SECONDS = 120;
 
   ManagedFile file() {
     List<NodeName> members = members();
@@ -37,14 +45,15 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node) {
                 + variable("layers", words(on(Layer.class).map(layer -> layer.name().text())))
                 + variable("checks", String.join(" ", checks(members)))
                 + function("each_resource", on(Layer.Drbd.class).map(this::resource))
-                + function("each_pool", on(Layer.ThinPool.class).map(this::pool)))
+                + function("each_pool", on(Layer.ThinPool.class).map(this::pool))
++ function("each_workload", on(Layer.Top.class).flatMap(this::workload)))
         .withMode("0600");
   }
 
   /** The script's functions {@code check_NAME} that have something to check on this node. */
   private List<String> checks(List<NodeName> members) {
-    List<String> checks = new ArrayList<>(List.of("arrays", "system_space"));
-    on(Layer.Drbd.class).findAny().ifPresent(_ -> checks.add("split_brains"));
+    List<String> checks = new ArrayList<>(List.of("arrays", "smart", "system_space", "workloads"));
+    on(Layer.Drbd.class).findAny().ifPresent(_ -> checks.addAll(List.of("split_brains", "hung_disks")));
     on(Layer.ThinPool.class).findAny().ifPresent(_ -> checks.add("pools"));
     cluster.backup().ifPresent(_ -> checks.add("backups"));
     if (members.contains(node)) {
@@ -123,6 +132,20 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node) {
             : POOL_PERCENT;
     return List.of(
         pool.name().text(), path.substring(path.lastIndexOf('/') + 1), Integer.toString(percent));
+  }
+
+  /** The arguments of the script's {@code check_workload}; none for a layer that yields, and so stops at times. */
+  private Stream<List<String>> workload(Layer.Top layer) {
+    if (cluster.downFrom(layer).stream().anyMatch(each -> cluster.yieldsTo(each).isPresent())) {
+      return Stream.empty();
+    }
+    Optional<HealthCheck> check =
+        engines.of(layer) instanceof Monitored engine ? engine.healthCheck(layer, node, cluster) : Optional.empty();
+    long seconds = Math.max(WORKLOAD_SECONDS, check.map(each -> each.tolerance().toSeconds()).orElse(0L));
+    return Units.active(layer, cluster).stream()
+        .map(unit -> List.of(layer.name().text(), unit,
+            cluster.mobility(layer).resource().map(base -> base.name().text()).orElse(""),
+            check.map(HealthCheck::script).orElse("true"), Long.toString(seconds)));
   }
 
   private <T extends Layer> Stream<T> on(Class<T> type) {

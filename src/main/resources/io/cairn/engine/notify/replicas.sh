@@ -35,6 +35,7 @@ select_resource() {
 
 is_primary() { case $state in *' ro:Primary/'*) ;; *) return 1 ;; esac; }
 is_connected() { case $state in *' ro:'*'/Primary '* | *' ro:'*'/Secondary '*) ;; *) return 1 ;; esac; }
+is_any_suspended() { printf '%s\n' "$states" | grep -q ' ro:Primary/.* s.....$'; }
 
 # Sets $operation to the Cairn command that has held the node's lock at any time since the previous poll. A command
 # writes its name and time on taking the lock, so one that has ended in between is seen too.
@@ -146,6 +147,25 @@ check_disk() {
       ! is_over "$key" || resolve "$key" disk-recovered "$resource" "$resource has its disk on $self again" \
         "The replica on $self is attached and up to date." ;;
   esac
+}
+
+# Requests wait for the local disk (lo), not for the peer (pe), and none has completed since the last round (dw, dr). See
+# DRBD User's Guide 8.4, "Performance indicators".
+check_hung_disks() {
+  ! is_any_suspended && [ -e /proc/drbd ] || return 0
+  for each in $minors; do
+    resource=${each%=*} before=''
+    key=hung-$resource
+    completed=$(sed -n "/^ *${each#*=}: /{n;s/.* \(dw:.*\) al:.* lo:[1-9].* pe:0 .*/\1/p;}" /proc/drbd)
+    [ ! -s "$run/completed-$resource" ] || read -r before < "$run/completed-$resource"
+    echo "$completed" > "$run/completed-$resource"
+    if [ -n "$completed" ] && [ "$completed" = "$before" ]; then
+      ! is_due "$key" 30 || raise "$key" disk-hung critical "$resource" "the disk of $resource hangs on $self" \
+        'The backing device has completed no request for a minute, and has reported no error.' 'cairn status'
+    elif is_over "$key"; then
+      resolve "$key" disk-recovered "$resource" "the disk of $resource no longer hangs on $self" 'No request is stuck.'
+    fi
+  done
 }
 
 # A resource may be active on neither node, as after failures on both. The first node reports for a connected pair, and

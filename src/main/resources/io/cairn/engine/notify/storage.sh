@@ -1,4 +1,4 @@
-## A part of notify.sh: RAID arrays, thin pools, the system's file systems, and backups.
+## A part of notify.sh: RAID arrays, SMART, thin pools, the system's file systems, and backups.
 # shellcheck disable=SC2034,SC2154 # the parts and the settings share their variables
 
 # All arrays with redundancy, also those of the operating system (Linux, admin-guide/md.rst).
@@ -28,6 +28,22 @@ check_arrays() {
         "Members that are missing or have failed: $((missing > faulty ? missing : faulty))." 'cairn status'
     fi
   done
+}
+
+read_smart() {
+  @smart@
+}
+
+# Every half hour, as smartd(8) does, and in each round while a disk is failing.
+check_smart() {
+  [ -e "$run/seen-smart" ] || [ -z "$(find "$run/smart" -mmin -30 2> /dev/null)" ] || return 0
+  read_smart > "$run/smart" || return 0
+  disks=$(sed -n 's/^smart failing //p' "$run/smart" | paste -s -d ';')
+  if [ -n "$disks" ]; then
+    ! is_due smart 0 || raise smart disk-failing warning "$self" "a disk of $self predicts its failure" "$disks." 'cairn status'
+  elif [ -s "$run/smart" ] && is_over smart; then
+    resolve smart disk-recovered "$self" "no disk of $self predicts its failure" 'All disks that answer pass their SMART health check.'
+  fi
 }
 
 # check_pool POOL DEVICE PERCENT. The status is "NAME: START LENGTH thin-pool TRANSACTION USED/TOTAL USED/TOTAL ROOT MODE ...",
@@ -65,7 +81,7 @@ resolve_pool() { resolve "$1" pool-recovered "$pool" "the thin pool $pool on $se
 # dmsetup takes no LVM lock, and with --noflush the pool does not commit its metadata (dmsetup(8), "status").
 check_pools() {
   # a pool over a suspended resource could not read its metadata
-  ! printf '%s\n' "$states" | grep -q ' ro:Primary/.* s.....$' || return 0
+  ! is_any_suspended || return 0
   pools=$(timeout 20 dmsetup status --target thin-pool --noflush 2> /dev/null | sed 's/^/ /')
   each_pool check_pool
 }

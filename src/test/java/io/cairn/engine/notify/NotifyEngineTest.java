@@ -1,5 +1,6 @@
 package io.cairn.engine.notify;
 
+import io.cairn.app.session.AllEngines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cluster.ClusterFile;
@@ -42,7 +43,7 @@ class NotifyEngineTest {
     Cluster lab = Stack.file(WatchedNode.AUTOMATIC).context().cluster().withLabAlerts();
 
     assertThat(
-            new WatcherSettings(lab, lab.notifications().orElseThrow(), new NodeName("db2"))
+            new WatcherSettings(lab, lab.notifications().orElseThrow(), new NodeName("db2"), AllEngines.build())
                 .file()
                 .text())
         .endsWith(
@@ -55,13 +56,16 @@ class NotifyEngineTest {
             members='db1 db2'
             witness=arbiter
             layers='vg-0 pool vol r0 data'
-            checks='arrays system_space split_brains pools backups membership bans'
+            checks='arrays smart system_space workloads split_brains hung_disks pools backups membership bans'
             each_resource() {
               "$1" r0 automatic second db1 '10.1.0.5 10.0.254.1'
               :
             }
             each_pool() {
               "$1" pool vg--0-pool 90
+              :
+            }
+            each_workload() {
               :
             }
             """);
@@ -81,7 +85,7 @@ class NotifyEngineTest {
     Cluster cluster = Stack.file(file).context().cluster();
 
     assertThat(
-            new WatcherSettings(cluster, cluster.notifications().orElseThrow(), new NodeName("db2"))
+            new WatcherSettings(cluster, cluster.notifications().orElseThrow(), new NodeName("db2"), AllEngines.build())
                 .file()
                 .text())
         .contains("r0 manual second db1 10.0.254.1\n");

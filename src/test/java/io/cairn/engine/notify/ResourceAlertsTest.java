@@ -224,4 +224,30 @@ class ResourceAlertsTest {
             45 info move: r0 was moved from db1 to db2 []
             """);
   }
+
+  @Test
+  void aDiskThatCompletesNothingIsReported() throws IOException {
+    assertThat(run(MANUAL, "db1", "sed -i s/lo:0/lo:3/ /proc/drbd; pass 70; active; pass 90"))
+        .isEqualTo(
+            """
+            60 critical disk-hung: the disk of r0 hangs on db1 [cairn status]
+            120 ok disk-recovered: the disk of r0 no longer hangs on db1 []
+            """);
+  }
+
+  @Test
+  void aServiceIsReportedOnlyWhereItShouldRun() throws IOException {
+    String file = MANUAL.replace("backup:", "  db: { type: service, over: data, unit: db.service }\nbackup:");
+    assertThat(run(file, "db1",
+                """
+            install -D /dev/null /etc/systemd/system/db.service.d/cairn.conf; pass 150
+            install -D /dev/null /var/lib/cairn/state/db; pass 210
+            rm /var/lib/cairn/state/db; standby; pass 210
+            """))
+        .isEqualTo(
+            """
+            120 critical layer-failed: db has failed on db1 [cairn logs db]
+            180 ok layer-recovered: db is no longer expected on db1 []
+            """);
+  }
 }

@@ -1,5 +1,6 @@
 package io.cairn.engine.notify;
 
+import io.cairn.app.session.AllEngines;
 import io.cairn.engine.ScratchRoot;
 import io.cairn.engine.Stack;
 import io.cairn.engine.step.Command;
@@ -39,7 +40,7 @@ record WatchedNode(Path directory, String file, String name) {
   String run(String scenario) throws IOException {
     Cluster cluster = Stack.file(file).context().cluster();
     var settings =
-        new WatcherSettings(cluster, cluster.notifications().orElseThrow(), new NodeName(name));
+        new WatcherSettings(cluster, cluster.notifications().orElseThrow(), new NodeName(name), AllEngines.build());
     return new ScratchRoot(directory)
         .run(
             String.join(
