@@ -1,11 +1,15 @@
 package io.cairn.engine;
 
+import io.cairn.shell.Script;
 import java.util.List;
 import java.util.regex.Pattern;
-import io.cairn.shell.Script;
+
 /** The disks' own prediction of their failure, which both the survey and the alerts read. */
 public final class Smart {
-  /** Shell that prints {@code smart failing|passed DISK}; nothing without smartctl. It ends within 8 s. */
+  /**
+   * Shell that prints {@code smart failing|passed DISK}; nothing without smartctl. It ends within 8
+   * s.
+   */
   public static final String SCRIPT = Script.resource(Smart.class, "smart.sh").text();
 
   private static final Pattern FAILING = Pattern.compile("(?m)^smart failing (.+)$");

@@ -133,7 +133,10 @@ public final class LabCommand {
       footer = {"  cairn lab power off node1", "  cairn lab power cycle node2"})
   int power(
       @Mixin FileOption options,
-      @Parameters(index = "0", paramLabel = "on|off|cycle|pause|resume", description = "cycle: off, then on; pause: stop its CPU and its watchdog")
+      @Parameters(
+              index = "0",
+              paramLabel = "on|off|cycle|pause|resume",
+              description = "cycle: off, then on; pause: stop its CPU and its watchdog")
           PowerAction action,
       @Parameters(index = "1", paramLabel = "NODE", description = "a node of the file")
           String name) {
@@ -310,7 +313,7 @@ public final class LabCommand {
       description = {
         "Breaks, repairs, replaces or grows a disk of a lab VM.",
         "A failed disk answers every request with an I/O error, a replaced one is blank, and a grown one keeps its data.",
-"A hung disk stops answering until it is healed, or its VM is reset."
+        "A hung disk stops answering until it is healed, or its VM is reset."
       },
       footer = {
         "  cairn lab disk fail node1 store1",
@@ -319,7 +322,10 @@ public final class LabCommand {
       })
   int disk(
       @Mixin FileOption options,
-      @Parameters(index = "0", paramLabel = "fail|hang|heal|replace|grow", description = "the action")
+      @Parameters(
+              index = "0",
+              paramLabel = "fail|hang|heal|replace|grow",
+              description = "the action")
           DiskAction action,
       @Parameters(index = "1", paramLabel = "NODE", description = "a node of the file") String node,
       @Parameters(

@@ -96,7 +96,10 @@ public final class AddressEngine implements Activatable, Monitored {
               unit %1$s; printf '%%s %%s %%s\\n' "${active:-unknown}" "${enabled:-disabled}" "$result"
               %3$s
               ip -oneline address show to %2$s"""
-                  .formatted(Shell.quote(unit), layer.address().address(), new AddressKeeper(layer, node, cluster).probe()),
+                  .formatted(
+                      Shell.quote(unit),
+                      layer.address().address(),
+                      new AddressKeeper(layer, node, cluster).probe()),
               List.of(unit)));
     }
     return List.copyOf(probes);

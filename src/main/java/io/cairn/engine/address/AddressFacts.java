@@ -25,7 +25,14 @@ record AddressFacts(boolean isThere, String unitState, boolean enabled, String r
   }
 
   static AddressFacts of(Layer.Address layer, NodeFacts facts) {
-    List<String> lines = facts.reply(probe(layer)).map(Reply::out).orElse("").lines().filter(line -> !line.startsWith(AddressKeeper.LINE)).toList();
+    List<String> lines =
+        facts
+            .reply(probe(layer))
+            .map(Reply::out)
+            .orElse("")
+            .lines()
+            .filter(line -> !line.startsWith(AddressKeeper.LINE))
+            .toList();
     String[] unit = lines.isEmpty() ? new String[0] : lines.getFirst().split(" ");
     return unit.length == 3
         ? new AddressFacts(lines.size() > 1, unit[0], unit[1].equals("enabled"), unit[2])

@@ -1,19 +1,21 @@
 package io.cairn.engine.address;
 
-import io.cairn.graph.Cluster;
-import io.cairn.engine.step.Command;
-import io.cairn.graph.Layer;
-import java.util.List;
-import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.fact.NodeFacts;
-import io.cairn.graph.NodeName;
-import io.cairn.graph.Sha256;
+import io.cairn.engine.step.Command;
+import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.Layer;
+import io.cairn.graph.NodeName;
+import io.cairn.graph.Sha256;
+import java.util.List;
+
 /**
- * The unit that adds a floating IP again. systemd-networkd removes foreign addresses when it restarts, as in each
- * upgrade of systemd (github.com/systemd/systemd/issues/12050). KeepConfiguration= would prevent that, but also keep
- * the addresses that the administrator has removed from a .network file.
+ * The unit that adds a floating IP again. systemd-networkd removes foreign addresses when it
+ * restarts, as in each upgrade of systemd (github.com/systemd/systemd/issues/12050).
+ * KeepConfiguration= would prevent that, but also keep the addresses that the administrator has
+ * removed from a .network file.
  */
 record AddressKeeper(Layer.Address layer, NodeName node, Cluster cluster) {
   /** Begins the probe's line, which only a node with systemd-networkd or this unit prints. */
@@ -40,11 +42,15 @@ record AddressKeeper(Layer.Address layer, NodeName node, Cluster cluster) {
         .anyMatch(line -> line.startsWith(LINE) && !line.contains(Sha256.hex(file().text())));
   }
 
-  /** Starts only while the address's unit is active, and stops before it (systemd.unit(5), Requisite=). */
+  /**
+   * Starts only while the address's unit is active, and stops before it (systemd.unit(5),
+   * Requisite=).
+   */
   private ManagedFile file() {
     String loop =
         "{ echo; ip -oneline monitor address; } | while read -r _; do until (%s) || { %s; }; do sleep 5; done; done"
-            .formatted(AddressUnit.check(layer, node, cluster), AddressUnit.restore(layer, node, cluster));
+            .formatted(
+                AddressUnit.check(layer, node, cluster), AddressUnit.restore(layer, node, cluster));
     return ManagedFile.whole(
         Units.path(unit()),
         """
@@ -62,7 +68,10 @@ record AddressKeeper(Layer.Address layer, NodeName node, Cluster cluster) {
         [Install]
         WantedBy=%2$s
         """
-            .formatted(layer.address().address(), addressUnit(), loop.replaceAll("\n *", " ").replace("\"", "\\\"").replace("$", "$$")));
+            .formatted(
+                layer.address().address(),
+                addressUnit(),
+                loop.replaceAll("\n *", " ").replace("\"", "\\\"").replace("$", "$$")));
   }
 
   List<Command> install() {
@@ -70,11 +79,14 @@ record AddressKeeper(Layer.Address layer, NodeName node, Cluster cluster) {
         Command.put(file()),
         UnitCommands.enable(unit()),
         UnitCommands.RELOAD,
-        Command.script("! systemctl --quiet is-active -- %s || systemctl start -- %s".formatted(addressUnit(), unit())));
+        Command.script(
+            "! systemctl --quiet is-active -- %s || systemctl start -- %s"
+                .formatted(addressUnit(), unit())));
   }
 
   Command remove() {
     return Command.script(
-        "if [ -e %1$s ]; then systemctl disable --quiet --now -- %2$s; rm -- %1$s; fi".formatted(Units.path(unit()), unit()));
+        "if [ -e %1$s ]; then systemctl disable --quiet --now -- %2$s; rm -- %1$s; fi"
+            .formatted(Units.path(unit()), unit()));
   }
 }

@@ -1,10 +1,9 @@
 package io.cairn.engine.node;
 
-import io.cairn.shell.Printable;
-import io.cairn.engine.Smart;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
+import io.cairn.engine.Smart;
 import io.cairn.engine.fact.Distribution;
 import io.cairn.engine.fact.Mounts.Mount;
 import io.cairn.engine.fact.NodeFacts;
@@ -14,6 +13,7 @@ import io.cairn.graph.HostNames;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.unit.Size;
+import io.cairn.shell.Printable;
 import io.cairn.shell.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,8 @@ final class NodeRules {
     findings.addAll(notInstallable(node, facts, missing));
     findings.addAll(freeSpace(node, facts, !missing.isEmpty()));
     findings.addAll(names(cluster, node, facts));
-    Smart.failing(facts.reply(NodeProbes.CANDIDATES).map(Reply::out).orElse("")).forEach(disk -> findings.add(failing(node, disk)));
+    Smart.failing(facts.reply(NodeProbes.CANDIDATES).map(Reply::out).orElse(""))
+        .forEach(disk -> findings.add(failing(node, disk)));
     return findings;
   }
 
@@ -60,7 +61,8 @@ final class NodeRules {
         .saw(Printable.line(disk), "a passed SMART health check")
         .because(
             "The disk may stop working at any time. Its layers need a complete array, an up-to-date peer or a backup.",
-            "Run 'cairn maintain %1$s', replace the disk, and correct its path in the cluster file. Then:\n  cairn apply; cairn maintain %1$s --done".formatted(node));
+            "Run 'cairn maintain %1$s', replace the disk, and correct its path in the cluster file. Then:\n  cairn apply; cairn maintain %1$s --done"
+                .formatted(node));
   }
 
   private static List<Finding> modules(NodeName node, NodeFacts facts) {

@@ -37,7 +37,8 @@ public final class NotifyEngine implements Engine {
     for (NodeName node : context.cluster().nodes().keySet()) {
       context
           .facts(node)
-          .flatMap(facts -> new NotifyPlanner(context.cluster(), node, facts, context.engines()).step())
+          .flatMap(
+              facts -> new NotifyPlanner(context.cluster(), node, facts, context.engines()).step())
           .ifPresent(steps::add);
     }
     return List.copyOf(steps);

@@ -1,8 +1,8 @@
 package io.cairn.engine.notify;
 
-import io.cairn.engine.fact.AdminState;
-import io.cairn.engine.Smart;
 import io.cairn.engine.NotifyMarker;
+import io.cairn.engine.Smart;
+import io.cairn.engine.fact.AdminState;
 import io.cairn.engine.step.Locks;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
@@ -39,7 +39,7 @@ final class Watcher {
                 part("alerts.sh").withShell("lock", Locks.NODE),
                 part("replicas.sh").withShell("lock", Locks.NODE),
                 part("storage.sh").withShell("smart", Smart.SCRIPT.indent(2).strip()),
-part("workloads.sh").withShell("markers", AdminState.MARKERS),
+                part("workloads.sh").withShell("markers", AdminState.MARKERS),
                 part("membership.sh"),
                 part("watch.sh"))
             .map(Script::text)

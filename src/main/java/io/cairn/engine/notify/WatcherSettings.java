@@ -1,12 +1,11 @@
 package io.cairn.engine.notify;
 
 import io.cairn.engine.Engines;
+import io.cairn.engine.fact.DeviceNames;
 import io.cairn.engine.readiness.HealthCheck;
 import io.cairn.engine.readiness.Monitored;
-import java.util.Optional;
-import io.cairn.engine.systemd.Units;
-import io.cairn.engine.fact.DeviceNames;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Failover;
 import io.cairn.graph.Layer;
@@ -18,6 +17,7 @@ import io.cairn.graph.net.IpAddress;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,7 +28,10 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
   /** The usage from which a pool is reported, unless it extends itself only later. */
   private static final int POOL_PERCENT = 90;
 
-  /** The time for which a layer may fail, unless its own timeout is longer: a restart needs no alert. */
+  /**
+   * The time for which a layer may fail, unless its own timeout is longer: a restart needs no
+   * alert.
+   */
   private static final long WORKLOAD_SECONDS = 120;
 
   ManagedFile file() {
@@ -46,14 +49,16 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
                 + variable("checks", String.join(" ", checks(members)))
                 + function("each_resource", on(Layer.Drbd.class).map(this::resource))
                 + function("each_pool", on(Layer.ThinPool.class).map(this::pool))
-+ function("each_workload", on(Layer.Top.class).flatMap(this::workload)))
+                + function("each_workload", on(Layer.Top.class).flatMap(this::workload)))
         .withMode("0600");
   }
 
   /** The script's functions {@code check_NAME} that have something to check on this node. */
   private List<String> checks(List<NodeName> members) {
     List<String> checks = new ArrayList<>(List.of("arrays", "smart", "system_space", "workloads"));
-    on(Layer.Drbd.class).findAny().ifPresent(_ -> checks.addAll(List.of("split_brains", "hung_disks")));
+    on(Layer.Drbd.class)
+        .findAny()
+        .ifPresent(_ -> checks.addAll(List.of("split_brains", "hung_disks")));
     on(Layer.ThinPool.class).findAny().ifPresent(_ -> checks.add("pools"));
     cluster.backup().ifPresent(_ -> checks.add("backups"));
     if (members.contains(node)) {
@@ -134,18 +139,29 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
         pool.name().text(), path.substring(path.lastIndexOf('/') + 1), Integer.toString(percent));
   }
 
-  /** The arguments of the script's {@code check_workload}; none for a layer that yields, and so stops at times. */
+  /**
+   * The arguments of the script's {@code check_workload}; none for a layer that yields, and so
+   * stops at times.
+   */
   private Stream<List<String>> workload(Layer.Top layer) {
     if (cluster.downFrom(layer).stream().anyMatch(each -> cluster.yieldsTo(each).isPresent())) {
       return Stream.empty();
     }
     Optional<HealthCheck> check =
-        engines.of(layer) instanceof Monitored engine ? engine.healthCheck(layer, node, cluster) : Optional.empty();
-    long seconds = Math.max(WORKLOAD_SECONDS, check.map(each -> each.tolerance().toSeconds()).orElse(0L));
+        engines.of(layer) instanceof Monitored engine
+            ? engine.healthCheck(layer, node, cluster)
+            : Optional.empty();
+    long seconds =
+        Math.max(WORKLOAD_SECONDS, check.map(each -> each.tolerance().toSeconds()).orElse(0L));
     return Units.active(layer, cluster).stream()
-        .map(unit -> List.of(layer.name().text(), unit,
-            cluster.mobility(layer).resource().map(base -> base.name().text()).orElse(""),
-            check.map(HealthCheck::script).orElse("true"), Long.toString(seconds)));
+        .map(
+            unit ->
+                List.of(
+                    layer.name().text(),
+                    unit,
+                    cluster.mobility(layer).resource().map(base -> base.name().text()).orElse(""),
+                    check.map(HealthCheck::script).orElse("true"),
+                    Long.toString(seconds)));
   }
 
   private <T extends Layer> Stream<T> on(Class<T> type) {

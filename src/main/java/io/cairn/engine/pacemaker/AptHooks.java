@@ -1,12 +1,14 @@
 package io.cairn.engine.pacemaker;
 
 import io.cairn.engine.step.ManagedFile;
+
 /** The settings that keep package upgrades from interrupting the cluster. */
 final class AptHooks {
   /**
-   * Debian's postinst of corosync restarts the cluster stack, and the preinst of pacemaker stops it. The hook reads
-   * the paths of the packages, and its failure ends apt before dpkg runs (apt.conf(5), Pre-Install-Pkgs). The
-   * blacklist's patterns match the beginning of a name (unattended-upgrade, is_pkgname_in_blacklist).
+   * Debian's postinst of corosync restarts the cluster stack, and the preinst of pacemaker stops
+   * it. The hook reads the paths of the packages, and its failure ends apt before dpkg runs
+   * (apt.conf(5), Pre-Install-Pkgs). The blacklist's patterns match the beginning of a name
+   * (unattended-upgrade, is_pkgname_in_blacklist).
    */
   static final ManagedFile RESTARTS =
       ManagedFile.whole(

@@ -51,7 +51,7 @@ final class Scripts {
             program(POWER_ON, text("power-on.sh")),
             fencePeer(),
             script(HOLD, text("pacemaker.sh")),
-AptHooks.RESTARTS));
+            AptHooks.RESTARTS));
     if (members.haveWatchdogs()) {
       all.add(Sbd.FALLBACK);
     }

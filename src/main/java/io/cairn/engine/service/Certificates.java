@@ -1,25 +1,31 @@
 package io.cairn.engine.service;
 
 import io.cairn.diagnostic.Code;
-import io.cairn.engine.Context;
 import io.cairn.diagnostic.Finding;
-import io.cairn.graph.Layer;
-import java.util.List;
 import io.cairn.diagnostic.Location;
+import io.cairn.engine.Context;
+import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
-import java.util.Optional;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+
 /** Compares the validity of a service's certificates between its nodes. */
 record Certificates(Layer.Service layer, Context context) {
   static String probe(Layer.Service layer) {
-    return Script.resource(Certificates.class, "certificates.sh").withShell("places", Shell.join(Drift.places(layer))).text();
+    return Script.resource(Certificates.class, "certificates.sh")
+        .withShell("places", Shell.join(Drift.places(layer)))
+        .text();
   }
 
-  /** A certificate that has expired on the active node too is unused, or no worse after a failover. */
+  /**
+   * A certificate that has expired on the active node too is unused, or no worse after a failover.
+   */
   Optional<Finding> finding(NodeName node) {
-    List<String> valid = context.activeOn(layer).stream().flatMap(active -> paths("valid", active)).toList();
+    List<String> valid =
+        context.activeOn(layer).stream().flatMap(active -> paths("valid", active)).toList();
     List<String> expired = paths("expired", node).filter(valid::contains).toList();
     return expired.isEmpty()
         ? Optional.empty()

@@ -26,7 +26,9 @@ record ServiceStates(Layer.Service layer, Context context) {
                     node,
                     Stream.of(
                             findings.stream().filter(finding -> finding.location().isOn(node)),
-                            new PostgresqlClusters(layer, context).finding(node).stream(), new Certificates(layer, context).finding(node).stream()).flatMap(found -> found)
+                            new PostgresqlClusters(layer, context).finding(node).stream(),
+                            new Certificates(layer, context).finding(node).stream())
+                        .flatMap(found -> found)
                         .toList()))
         .toList();
   }

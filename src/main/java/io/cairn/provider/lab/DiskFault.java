@@ -1,12 +1,12 @@
 package io.cairn.provider.lab;
 
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.graph.unit.Size;
 import io.cairn.provider.lab.local.LabFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -70,7 +70,10 @@ record DiskFault(LabDirectory.NodeDirectory node) {
     }
   }
 
-  /** One more request passes; the next waits a second for each of its bytes (QEMU, docs/throttle.txt). */
+  /**
+   * One more request passes; the next waits a second for each of its bytes (QEMU,
+   * docs/throttle.txt).
+   */
   void hang(String named) {
     try (Qmp qmp = node.connect()) {
       throttle(qmp, serial(named), 1);

@@ -127,7 +127,7 @@ is_disk_hung() {
     [ "$previous" != "$minor:" ] || counters=$rest
     previous=$key
   done < /proc/drbd
-  case $counters in '' | *' lo:0 '* | *' ap:0 '* | *' pe:'[1-9]*)
+  case $counters in *' lo:'[1-9]*' pe:0 '*' ap:'[1-9]*) ;; *)
     [ ! -e "$run/stalled-$resource" ] || rm -f "$run/stalled-$resource"
     return 1 ;;
   esac
@@ -138,20 +138,22 @@ is_disk_hung() {
   [ $((now - since)) -ge 120 ]
 }
 
+can_all_fail_over() {
+  for resource in $resources; do
+    read_state
+    case $state in
+      'cs:Connected ro:Primary/'*'/UpToDate '* | 'cs:Verify'?' ro:Primary/'*'/UpToDate '*) can_peer_take_over || return 1 ;;
+      *' ro:Primary/'* | *' ro:Secondary/Primary ds:UpToDate/'[!U]*) return 1 ;;
+    esac
+  done
+}
+
 # A stop would wait for the hung disk, and DRBD's own disk-timeout can panic the kernel or corrupt memory (drbd.conf(5)).
 # Fencing ends all resources of the node, so each must be able to fail over.
 needs_fencing() {
   is_disk_hung || return 1
   say err 'the local disk has completed no request for two minutes'
-  [ -z "$(ls /run/cairn/paused 2> /dev/null)" ] && (
-    for resource in $resources; do
-      read_state
-      case $state in
-        'cs:Connected ro:Primary/'*'/UpToDate '* | 'cs:Verify'?' ro:Primary/'*'/UpToDate '*) can_peer_take_over || exit 1 ;;
-        *' ro:Primary/'* | *' ro:Secondary/Primary ds:UpToDate/'[!U]*) exit 1 ;;
-      esac
-    done
-  )
+  [ -z "$(ls /run/cairn/paused 2> /dev/null)" ] && (can_all_fail_over)
 }
 
 monitor() {

@@ -1,7 +1,5 @@
 package io.cairn.engine.pacemaker;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -10,6 +8,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the monitor makes of a service and its file system. */
 @Timeout(120)
@@ -246,7 +246,10 @@ class StackAgentTest {
   }
 
   private void requests(String state, int written, String pending) throws IOException {
-    node.write("proc/drbd", " 7: %s\n    ns:0 nr:0 dw:%d dr:8 al:1 bm:0 %s ep:1 wo:f oos:0\n".formatted(state, written, pending));
+    node.write(
+        "proc/drbd",
+        " 7: %s\n    ns:0 nr:0 dw:%d dr:8 al:1 bm:0 %s ep:1 wo:f oos:0\n"
+            .formatted(state, written, pending));
   }
 
   @Test
@@ -269,7 +272,8 @@ class StackAgentTest {
     "cs:WFConnection ro:Primary/Unknown ds:UpToDate/Outdated C r-----, lo:2 pe:0 ua:0 ap:2",
     "cs:SyncSource ro:Primary/Secondary ds:UpToDate/Inconsistent C r-----, lo:2 pe:0 ua:0 ap:2"
   })
-  void aNodeIsFencedOnlyForItsOwnDiskAndWithACurrentPeer(String state, String pending) throws Exception {
+  void aNodeIsFencedOnlyForItsOwnDiskAndWithACurrentPeer(String state, String pending)
+      throws Exception {
     requests(state, 4, pending);
     assertThat(monitorAt(1000)).isZero();
     assertThat(monitorAt(2000)).isZero();
