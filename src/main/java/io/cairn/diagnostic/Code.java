@@ -339,7 +339,11 @@ public enum Code implements MessageCode {
   STATE_PAUSED("STATE-02", "Layer is paused"),
   STATE_PAUSED_LONG("STATE-03", "Layer has been paused for over a day"),
   STATE_DIFFERS("STATE-04", "Layer is stopped or paused on only some of its nodes"),
-  STATE_INTERRUPTS_PAUSED("STATE-05", "Change would interrupt a paused layer");
+  STATE_INTERRUPTS_PAUSED("STATE-05", "Change would interrupt a paused layer"),
+
+  UPS_FOREIGN("UPS-01", "NUT has a configuration that Cairn did not write"),
+  UPS_UNWATCHED("UPS-02", "The node does not watch its UPS"),
+  UPS_BATTERY("UPS-03", "The UPS is on battery, or needs a new one");
 
   private final String id;
   private final String title;

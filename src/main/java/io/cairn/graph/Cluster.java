@@ -36,6 +36,7 @@ public final class Cluster {
   private final Optional<Backup> backup;
   private final Optional<Firewall> firewall;
   private final Optional<Notify> notifications;
+  private final Optional<Ups> ups;
   private final Optional<Provider> provider;
   private final boolean adopts;
   private final Stacking stacking;
@@ -64,6 +65,7 @@ public final class Cluster {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         false);
   }
 
@@ -79,6 +81,7 @@ public final class Cluster {
       Optional<Backup> backup,
       Optional<Firewall> firewall,
       Optional<Notify> notifications,
+      Optional<Ups> ups,
       Optional<Provider> provider,
       boolean adopts) {
     this.name = name;
@@ -91,6 +94,7 @@ public final class Cluster {
     this.backup = backup;
     this.firewall = firewall;
     this.notifications = notifications;
+    this.ups = ups;
     this.provider = provider;
     this.adopts = adopts;
     for (Layer layer : layers.values()) {
@@ -115,6 +119,7 @@ public final class Cluster {
         backup,
         firewall,
         notifications,
+        ups,
         provider,
         adopts);
   }
@@ -132,12 +137,13 @@ public final class Cluster {
         backup,
         firewall,
         notifications,
+        ups,
         provider,
         adopts);
   }
 
-  /** A copy whose alerts say that they come from the lab. */
-  public Cluster withLabAlerts() {
+  /** A copy whose alerts say that they come from the lab, and whose UPS is simulated. */
+  public Cluster inLab() {
     return new Cluster(
         name,
         nodes,
@@ -149,6 +155,7 @@ public final class Cluster {
         backup,
         firewall,
         notifications.map(Notify::inLab),
+        ups.map(Ups::inLab),
         provider,
         adopts);
   }
@@ -213,6 +220,11 @@ public final class Cluster {
   /** The file's {@code notify} section; empty if the nodes report no events. */
   public Optional<Notify> notifications() {
     return notifications;
+  }
+
+  /** The UPS; empty if Cairn manages none. */
+  public Optional<Ups> ups() {
+    return ups;
   }
 
   /** The provider that creates the nodes; empty if they all exist already. */

@@ -44,4 +44,9 @@ public record Node(
         .distinct()
         .toList();
   }
+
+  /** The address or name at which nodes outside its replication network reach this node. */
+  public String hostForPeers() {
+    return ssh.address().or(this::address).map(IpAddress::toString).orElse(ssh.host());
+  }
 }

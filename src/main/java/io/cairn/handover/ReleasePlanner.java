@@ -55,6 +55,9 @@ public record ReleasePlanner(Context context) {
     if (cluster.notifications().isPresent()) {
       return Optional.of("remove 'notify' from the file, and apply it first");
     }
+    if (cluster.ups().isPresent()) {
+      return Optional.of("remove 'ups' from the file, and apply it first");
+    }
     boolean hasWatchdog = cluster.nodes().values().stream().anyMatch(it -> it.fencing().watchdog());
     return hasWatchdog || cluster.policy().witness().isPresent() || cluster.firewall().isPresent()
         ? Optional.of(

@@ -43,6 +43,7 @@ public record JournalQuery(Cluster cluster, Optional<Layer> layer, boolean withO
           "cairn-fence",
           "cairn-node",
           "cairn-stack",
+          "cairn-ups",
           "corosync",
           "corosync-qdevice",
           "corosync-qnetd",

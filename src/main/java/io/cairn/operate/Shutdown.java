@@ -1,7 +1,6 @@
 package io.cairn.operate;
 
 import io.cairn.engine.Context;
-import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Effect;
@@ -9,7 +8,6 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.plan.Plan;
 import io.cairn.shell.Shell;
@@ -73,25 +71,13 @@ public record Shutdown(Context context) {
 
   /** A busy file system does not stop the shutdown, which then ends its users. */
   private Stream<Step> stopLayers(NodeName node) {
-    List<String> units =
-        cluster().bottomUpOn(node).reversed().stream().flatMap(this::units).distinct().toList();
+    List<String> units = Units.stoppedAtShutdown(node, cluster());
     return units.isEmpty()
         ? Stream.empty()
         : Stream.of(
             step("node", "stop-layers", node, "Stop the workloads, and demote the DRBD resources")
                 .runs(Command.script("systemctl stop -- " + Shell.join(units) + " || true"))
                 .build());
-  }
-
-  /** The holder marker stays, as in any reboot: with manual failover, it names the next primary. */
-  private Stream<String> units(Layer layer) {
-    if (layer instanceof Layer.Drbd) {
-      return Stream.of(
-          DrbdPaths.bootUnit(layer.name()),
-          DrbdPaths.target(layer.name()),
-          DrbdPaths.primaryUnit(layer.name()));
-    }
-    return layer instanceof Layer.Top ? Units.active(layer, cluster()).stream() : Stream.empty();
   }
 
   private static Step powerOff(NodeName node) {

@@ -67,6 +67,7 @@ final class MessagesPage {
           Map.entry("LXC", "containers"),
           Map.entry("NET", "networks"),
           Map.entry("NOTIFY", "alerts"),
+          Map.entry("UPS", "the UPS"),
           Map.entry("NODE", "nodes"),
           Map.entry("RAID", "RAID arrays"),
           Map.entry("SERVICE", "services"),

@@ -21,6 +21,7 @@ import io.cairn.engine.pacemaker.PacemakerEngine;
 import io.cairn.engine.raid.ExistingArrays;
 import io.cairn.engine.raid.RaidEngine;
 import io.cairn.engine.service.ServiceEngine;
+import io.cairn.engine.ups.UpsEngine;
 import io.cairn.handover.HandOverEngine;
 import java.util.List;
 
@@ -51,6 +52,7 @@ public final class AllEngines {
                 new PacemakerEngine(),
                 new BackupEngine(),
                 new NotifyEngine(),
+                new UpsEngine(),
                 new HandOverEngine())));
   }
 }

@@ -112,11 +112,11 @@ public record Invocation(
     return isDryRun ? reading() : changing(command);
   }
 
-  /** The file's cluster; in the lab, with the lab's fence devices and alerts. */
+  /** The file's cluster; in the lab, with the lab's fence devices, alerts and UPS. */
   public Cluster cluster(ClusterFile file) {
     return isLab()
         ? file.cluster()
-            .withLabAlerts()
+            .inLab()
             .withNodes(node -> node.withFenceDevices(_ -> Lab.fence(node.name())))
         : file.cluster();
   }

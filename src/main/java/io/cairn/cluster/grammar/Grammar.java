@@ -281,6 +281,12 @@ public final class Grammar {
                   "The receivers of alerts about failovers, failures and recoveries.",
                   "{ webhook: secret, mail: ops@example.com }"),
               Key.optional(
+                  "ups",
+                  new Shape.Fields(UpsGrammar.UPS),
+                  "none",
+                  "The UPS of the nodes. Its low battery shuts the cluster down.",
+                  "{ node: node1 }"),
+              Key.optional(
                   "firewall",
                   new Shape.ListOf(TextRule.OPENING),
                   "Cairn does not manage the firewall",

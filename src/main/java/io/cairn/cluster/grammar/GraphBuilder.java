@@ -71,6 +71,7 @@ public final class GraphBuilder {
             draft.file().fields("backup").map(this::backup),
             firewall(texts(draft.file(), "firewall")),
             draft.file().fields("notify").map(NotifyGrammar::build),
+            draft.file().fields("ups").map(UpsGrammar::build),
             draft
                 .file()
                 .fields("provider")

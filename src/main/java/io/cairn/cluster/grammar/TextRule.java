@@ -300,6 +300,17 @@ public enum TextRule {
       "one address, as in ops@example.com, or a local user such as root",
       "[A-Za-z0-9_][A-Za-z0-9._%+=-]*(?:@[A-Za-z0-9][A-Za-z0-9.-]*)?",
       _ -> true),
+  UPS_DRIVER("a NUT driver", "its name, as in usbhid-ups", "[a-z][a-z0-9_-]*", _ -> true),
+  UPS_PORT(
+      "the port of a UPS",
+      "auto, or a device such as /dev/ttyS0",
+      "(?:auto|/dev/[A-Za-z0-9_.:+/-]+)",
+      _ -> true),
+  UPS_OPTION(
+      "a setting of ups.conf",
+      "a flag such as ignorelb, or a name and one word, as in offdelay=60",
+      "[a-z][A-Za-z0-9_.]*(?: ?= ?[A-Za-z0-9_.:+/-]+)?",
+      _ -> true),
   LAB_DISK(
       "a disk name",
       "the last part of its path, without virtio-, as in store1",

@@ -5,6 +5,7 @@ import io.cairn.cluster.grammar.FailoverGrammar;
 import io.cairn.cluster.grammar.Grammar;
 import io.cairn.cluster.grammar.LayerGrammar;
 import io.cairn.cluster.grammar.NotifyGrammar;
+import io.cairn.cluster.grammar.UpsGrammar;
 import java.util.stream.Collectors;
 
 /** The page about the cluster file as a whole. */
@@ -129,6 +130,8 @@ final class FilePage {
         + REPOSITORIES
         + "\n## Alerts\n\nThe keys of `notify`. [monitoring.md](monitoring.md#alerts) lists the events.\n\n"
         + PageWriter.keys(NotifyGrammar.NOTIFY)
+        + "\n## UPS\n\nThe keys of `ups`. [planned-work.md](planned-work.md#shut-down-on-a-low-battery) describes the shutdown.\n\n"
+        + PageWriter.keys(UpsGrammar.UPS)
         + "\n## An OpenStack cloud\n\nWith `provider: { openstack: ... }` Cairn [creates the nodes](openstack.md).\n\n"
         + PageWriter.keys(Grammar.OPENSTACK)
         + "\nThe keys of a cloud volume:\n\n"

@@ -31,6 +31,7 @@ final class NameChecks {
   void run() {
     draft.layers().values().forEach(this::layer);
     draft.networks().values().forEach(this::network);
+    draft.file().fields("ups").flatMap(ups -> ups.word("node")).ifPresent(this::node);
     formerNames();
     for (String part : new String[] {"nodes", "networks", "layers"}) {
       draft.file().fields(part).ifPresent(this::caseOnly);

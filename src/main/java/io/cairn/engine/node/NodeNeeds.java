@@ -89,6 +89,14 @@ public record NodeNeeds(List<Engine> engines) {
         && !cluster.bottomUpOn(node).isEmpty()) {
       packages.addAll(List.of("wget", "ca-certificates"));
     }
+    cluster
+        .ups()
+        .filter(ups -> ups.shutsDown(node, cluster))
+        .ifPresent(_ -> packages.add("nut-client"));
+    cluster
+        .ups()
+        .filter(ups -> ups.node().equals(node))
+        .ifPresent(_ -> packages.addAll(List.of("nut-server", "iputils-ping")));
     if (cluster.firewall().isPresent()) {
       packages.add("nftables");
     }

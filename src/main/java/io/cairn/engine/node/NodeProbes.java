@@ -1,7 +1,8 @@
 package io.cairn.engine.node;
 
-import io.cairn.engine.Smart;
 import io.cairn.engine.NotifyMarker;
+import io.cairn.engine.Smart;
+import io.cairn.engine.UpsMarker;
 import io.cairn.engine.fact.Distribution;
 import io.cairn.engine.fact.Probe;
 import io.cairn.graph.Cluster;
@@ -33,7 +34,13 @@ final class NodeProbes {
     probes.add(
         new Probe(
             CANDIDATES,
-            String.join("\n", Needrestart.PROBE, NotifyMarker.SCRIPT, Smart.SCRIPT, candidates(packages))));
+            String.join(
+                "\n",
+                Needrestart.PROBE,
+                NotifyMarker.SCRIPT,
+                UpsMarker.SCRIPT,
+                Smart.SCRIPT,
+                candidates(packages))));
     probes.add(new Probe(TIME, TIME_SCRIPT, TimeFacts.UNITS));
     boolean hasLxc =
         Distribution.ALL.stream().map(packages).anyMatch(names -> names.contains("lxc"));

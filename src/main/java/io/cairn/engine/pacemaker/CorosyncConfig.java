@@ -3,9 +3,7 @@ package io.cairn.engine.pacemaker;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
-import io.cairn.graph.Node;
 import io.cairn.graph.NodeName;
-import io.cairn.graph.net.IpAddress;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -188,17 +186,8 @@ record CorosyncConfig(Members members) {
                     .formatted(
                         timing().qdeviceTimeout() * 1000,
                         timing().syncTimeout() * 1000,
-                        address(members.cluster().node(witness)))
+                        members.cluster().node(witness).hostForPeers())
                     .indent(2))
         .orElse(members.nodes().size() == 2 ? "  two_node: 1\n  wait_for_all: 1\n" : "");
-  }
-
-  private static String address(Node witness) {
-    return witness
-        .ssh()
-        .address()
-        .or(witness::address)
-        .map(IpAddress::toString)
-        .orElse(witness.ssh().host());
   }
 }

@@ -137,6 +137,23 @@ public final class Units {
         .orElse("");
   }
 
+  /**
+   * The units of the node's workloads, and those that keep its DRBD resources primary. Stopping
+   * them leaves the {@link #holderMark}, as any reboot does.
+   */
+  public static List<String> stoppedAtShutdown(NodeName node, Cluster cluster) {
+    List<String> units = new ArrayList<>();
+    for (Layer layer : cluster.bottomUpOn(node).reversed()) {
+      if (layer instanceof Layer.Drbd) {
+        units.addAll(List.of(own("boot", layer.name()), target(layer.name())));
+      }
+      if (layer instanceof Layer.Drbd || layer instanceof Layer.Top) {
+        active(layer, cluster).ifPresent(units::add);
+      }
+    }
+    return units.stream().distinct().toList();
+  }
+
   /** The install section of a layer's unit file, if the layer starts at boot. */
   public static String install(Layer layer, Cluster cluster) {
     return startsAtBoot(layer, cluster) ? "\n[Install]\nWantedBy=multi-user.target\n" : "";

@@ -1,8 +1,8 @@
 package io.cairn.engine.notify;
 
-import io.cairn.app.session.AllEngines;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.app.session.AllEngines;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
 import io.cairn.diagnostic.Finding;
@@ -40,10 +40,11 @@ class NotifyEngineTest {
 
   @Test
   void theSettingsOfALabSaySo() {
-    Cluster lab = Stack.file(WatchedNode.AUTOMATIC).context().cluster().withLabAlerts();
+    Cluster lab = Stack.file(WatchedNode.AUTOMATIC).context().cluster().inLab();
 
     assertThat(
-            new WatcherSettings(lab, lab.notifications().orElseThrow(), new NodeName("db2"), AllEngines.build())
+            new WatcherSettings(
+                    lab, lab.notifications().orElseThrow(), new NodeName("db2"), AllEngines.build())
                 .file()
                 .text())
         .endsWith(
@@ -85,7 +86,11 @@ class NotifyEngineTest {
     Cluster cluster = Stack.file(file).context().cluster();
 
     assertThat(
-            new WatcherSettings(cluster, cluster.notifications().orElseThrow(), new NodeName("db2"), AllEngines.build())
+            new WatcherSettings(
+                    cluster,
+                    cluster.notifications().orElseThrow(),
+                    new NodeName("db2"),
+                    AllEngines.build())
                 .file()
                 .text())
         .contains("r0 manual second db1 10.0.254.1\n");

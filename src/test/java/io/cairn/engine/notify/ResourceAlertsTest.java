@@ -237,8 +237,12 @@ class ResourceAlertsTest {
 
   @Test
   void aServiceIsReportedOnlyWhereItShouldRun() throws IOException {
-    String file = MANUAL.replace("backup:", "  db: { type: service, over: data, unit: db.service }\nbackup:");
-    assertThat(run(file, "db1",
+    String file =
+        MANUAL.replace("backup:", "  db: { type: service, over: data, unit: db.service }\nbackup:");
+    assertThat(
+            run(
+                file,
+                "db1",
                 """
             install -D /dev/null /etc/systemd/system/db.service.d/cairn.conf; pass 150
             install -D /dev/null /var/lib/cairn/state/db; pass 210

@@ -40,7 +40,8 @@ record WatchedNode(Path directory, String file, String name) {
   String run(String scenario) throws IOException {
     Cluster cluster = Stack.file(file).context().cluster();
     var settings =
-        new WatcherSettings(cluster, cluster.notifications().orElseThrow(), new NodeName(name), AllEngines.build());
+        new WatcherSettings(
+            cluster, cluster.notifications().orElseThrow(), new NodeName(name), AllEngines.build());
     return new ScratchRoot(directory)
         .run(
             String.join(

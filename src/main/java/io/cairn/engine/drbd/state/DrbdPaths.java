@@ -55,7 +55,7 @@ public final class DrbdPaths {
   }
 
   public static String bootUnit(LayerName resource) {
-    return "cairn-boot-" + resource + ".service";
+    return Units.own("boot", resource);
   }
 
   public static String primaryUnit(LayerName resource) {

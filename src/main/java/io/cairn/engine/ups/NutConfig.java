@@ -1,0 +1,127 @@
+package io.cairn.engine.ups;
+
+import io.cairn.engine.UpsMarker;
+import io.cairn.engine.fact.Probe;
+import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.SecretFile;
+import io.cairn.engine.systemd.Units;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.NodeName;
+import io.cairn.graph.Ups;
+import io.cairn.shell.Script;
+import io.cairn.shell.Shell;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The files and units of NUT on one node. */
+record NutConfig(Ups ups, NodeName node, Cluster cluster) {
+  static final int PORT = 3493;
+  static final String MONITOR = "nut-monitor.service";
+  static final String SERVER = "nut-server.service";
+  static final String DRIVER = "nut-driver@cairn.service";
+
+  /** Of the user that may force a shutdown. The password never leaves its node. */
+  static final SecretFile PASSWORD = new SecretFile("/var/lib/cairn/ups/password");
+
+  private static final String SECRET = ManagedFile.secretIn(PASSWORD.path());
+
+  boolean hasCable() {
+    return node.equals(ups.node());
+  }
+
+  /** The UPS, as NUT's clients on this node name it. */
+  String name() {
+    return ups.nameOn(node, cluster);
+  }
+
+  List<String> units() {
+    return hasCable()
+        ? List.of(DRIVER, SERVER, MONITOR, "nut.target")
+        : List.of(MONITOR, "nut.target");
+  }
+
+  List<ManagedFile> files() {
+    List<ManagedFile> files = new ArrayList<>(List.of(script(), monitor()));
+    if (hasCable()) {
+      files.addAll(List.of(driver(), server(), users()));
+    }
+    files.add(file("nut.conf", hasCable() ? "MODE=netserver\n" : "MODE=netclient\n"));
+    return files;
+  }
+
+  /** Prints the file without its password; a foreign file, which has other passwords, as empty. */
+  static Probe probe(ManagedFile file) {
+    return new Probe(
+        file.probe().name(),
+        "[ -e %1$s ] || exit 3; ! grep -q -x -F %2$s %1$s || sed -E 's|[0-9a-f]{40}|%3$s|' %1$s"
+            .formatted(file.path(), Shell.quote(ManagedFile.HEADER.strip()), SECRET));
+  }
+
+  private ManagedFile script() {
+    String others =
+        cluster.nodes().keySet().stream()
+            .filter(other -> hasCable() && !other.equals(node) && ups.shutsDown(other, cluster))
+            .map(other -> cluster.node(other).hostForPeers())
+            .collect(Collectors.joining(" "));
+    return ManagedFile.whole(
+            UpsMarker.PATH,
+            Script.resource(NutConfig.class, "shutdown.sh")
+                .with("others", others)
+                .withShell("units", Shell.join(Units.stoppedAtShutdown(node, cluster)))
+                .text())
+        .checkedBy("sh", "-n", ManagedFile.CANDIDATE);
+  }
+
+  /**
+   * The script has a unit of its own, because upsmon's unit ends at once (upsmon.c, doshutdown).
+   */
+  private ManagedFile monitor() {
+    return file(
+        "upsmon.conf",
+        """
+        MONITOR %s 1 %s
+        SHUTDOWNCMD "/usr/bin/systemd-run --unit=cairn-ups --property=SyslogIdentifier=cairn-ups /bin/sh %s"
+        POLLFREQ 2
+        POLLFREQALERT 2
+        FINALDELAY 0
+        POWERDOWNFLAG /etc/killpower
+        """
+            .formatted(
+                name(),
+                hasCable() ? "primary " + SECRET + " primary" : "secondary public secondary",
+                UpsMarker.PATH));
+  }
+
+  private ManagedFile driver() {
+    return file(
+        "ups.conf",
+        "maxretry = 3\n[cairn]\ndriver = %s\nport = %s\n".formatted(ups.driver(), ups.port())
+            + ups.options().stream().map(line -> line + "\n").collect(Collectors.joining()));
+  }
+
+  /** On all addresses: upsd starts before a particular one may exist. */
+  private ManagedFile server() {
+    return file("upsd.conf", "LISTEN " + (ups.isOnIpv6(cluster) ? "::" : "0.0.0.0") + "\n");
+  }
+
+  /** A secondary may only log in (server/user.c, set_upsmon_type), so its password is no secret. */
+  private ManagedFile users() {
+    return file(
+        "upsd.users",
+        """
+        [primary]
+        password = %s
+        upsmon primary
+        [secondary]
+        password = public
+        upsmon secondary
+        """
+                .formatted(SECRET)
+            + (ups.isSimulated() ? "[lab]\npassword = lab\nactions = SET\n" : ""));
+  }
+
+  private static ManagedFile file(String name, String text) {
+    return ManagedFile.whole("/etc/nut/" + name, text).withMode("0640");
+  }
+}
