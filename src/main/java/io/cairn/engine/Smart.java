@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 /** The disks' own prediction of their failure, which both the survey and the alerts read. */
 public final class Smart {
   /**
-   * Shell that prints {@code smart failing|passed DISK}; nothing without smartctl. It ends within 8
-   * s.
+   * Shell that prints {@code smart failing|passed|unknown DISK}; nothing without smartctl. It ends
+   * within 8 s.
    */
   public static final String SCRIPT = Script.resource(Smart.class, "smart.sh").text();
 

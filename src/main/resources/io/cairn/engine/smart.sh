@@ -5,7 +5,12 @@
   smartctl --scan-open | while read -r device _ type _; do
     [ "$device" = '#' ] || {
       report=$(smartctl --info --health --nocheck=standby --device="$type" "$device")
-      case $(($? & 8)):$report in 8:*) verdict=failing ;; *': PASSED'* | *'Status: OK'*) verdict=passed ;; *) exit ;; esac
+      case $(($? & 8)):$report in
+        8:*) verdict=failing ;;
+        *': PASSED'* | *'Status: OK'*) verdict=passed ;;
+        *'lacks SMART capability'*) exit ;;
+        *) verdict=unknown ;;
+      esac
       echo "smart $verdict $device, serial number $(printf '%s\n' "$report" | sed -n 's/^Serial [Nn]umber: *//p')"
     } &
   done &

@@ -92,7 +92,7 @@ public record NodeNeeds(List<Engine> engines) {
     cluster
         .ups()
         .filter(ups -> ups.shutsDown(node, cluster))
-        .ifPresent(_ -> packages.add("nut-client"));
+        .ifPresent(_ -> packages.addAll(List.of("nut-client", "procps")));
     cluster
         .ups()
         .filter(ups -> ups.node().equals(node))

@@ -5,6 +5,7 @@ import io.cairn.engine.fact.DeviceNames;
 import io.cairn.engine.readiness.HealthCheck;
 import io.cairn.engine.readiness.Monitored;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.systemd.MemberUnits;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Failover;
@@ -160,7 +161,9 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
                     layer.name().text(),
                     unit,
                     cluster.mobility(layer).resource().map(base -> base.name().text()).orElse(""),
-                    check.map(HealthCheck::script).orElse("true"),
+                    check
+                        .map(HealthCheck::script)
+                        .orElseGet(() -> MemberUnits.work(Shell.quote(unit))),
                     Long.toString(seconds)));
   }
 

@@ -55,10 +55,8 @@ final class ServiceProbes {
             .map(ReadyState::probe)
             .orElseGet(
                 () ->
-                    "[ \"$active\" != active ] || { [ -z \"$(%s)\" ] && ! { %s; }; } > /dev/null 2>&1 || echo 'silent yes'\n"
-                        .formatted(
-                            MemberUnits.dead(Shell.quote(layer.unit())),
-                            MemberUnits.onlyFailed(Shell.quote(layer.unit())))));
+                    "[ \"$active\" != active ] || { %s; } > /dev/null 2>&1 || echo 'silent yes'\n"
+                        .formatted(MemberUnits.work(Shell.quote(layer.unit())))));
     if (!Units.startsAtBoot(layer, cluster)) {
       script.append(new ServiceTriggers(layer, cluster).probe());
     }

@@ -48,4 +48,9 @@ public final class MemberUnits {
           [ "$(systemctl show --property=MainPID --value -- %s)" = 0 ]"""
         .formatted(of(unit), unit);
   }
+
+  /** Shell that succeeds unless {@link #dead} or {@link #onlyFailed} finds a failure. */
+  public static String work(String unit) {
+    return "[ -z \"$(%s)\" ] && ! { %s; }".formatted(dead(unit), onlyFailed(unit));
+  }
 }

@@ -24,6 +24,11 @@ record NutConfig(Ups ups, NodeName node, Cluster cluster) {
   /** Of the user that may force a shutdown. The password never leaves its node. */
   static final SecretFile PASSWORD = new SecretFile("/var/lib/cairn/ups/password");
 
+  static final ManagedFile RESTART =
+      ManagedFile.whole(
+          Units.path(MONITOR) + ".d/cairn-ups.conf",
+          "[Service]\nRestart=on-failure\nRestartSec=2\n");
+
   private static final String SECRET = ManagedFile.secretIn(PASSWORD.path());
 
   boolean hasCable() {
@@ -42,7 +47,7 @@ record NutConfig(Ups ups, NodeName node, Cluster cluster) {
   }
 
   List<ManagedFile> files() {
-    List<ManagedFile> files = new ArrayList<>(List.of(script(), monitor()));
+    List<ManagedFile> files = new ArrayList<>(List.of(script(), RESTART, monitor()));
     if (hasCable()) {
       files.addAll(List.of(driver(), server(), users()));
     }
@@ -67,6 +72,7 @@ record NutConfig(Ups ups, NodeName node, Cluster cluster) {
     return ManagedFile.whole(
             UpsMarker.PATH,
             Script.resource(NutConfig.class, "shutdown.sh")
+                .with("ups", name())
                 .with("others", others)
                 .withShell("units", Shell.join(Units.stoppedAtShutdown(node, cluster)))
                 .text())
@@ -81,7 +87,10 @@ record NutConfig(Ups ups, NodeName node, Cluster cluster) {
         "upsmon.conf",
         """
         MONITOR %s 1 %s
-        SHUTDOWNCMD "/usr/bin/systemd-run --unit=cairn-ups --property=SyslogIdentifier=cairn-ups /bin/sh %s"
+        SHUTDOWNCMD "/usr/bin/systemd-run --collect --unit=cairn-ups --property=SyslogIdentifier=cairn-ups /bin/sh %s"
+        # Before NUT 2.8.2, upsmon ignores a low battery for good after a self-test (NUT issue 2168). So it is restarted then.
+        NOTIFYFLAG CAL SYSLOG+EXEC
+        NOTIFYCMD "while upsc $UPSNAME ups.status | grep -q CAL; do sleep 2; done; pkill -KILL -u nut -x upsmon; :"
         POLLFREQ 2
         POLLFREQALERT 2
         FINALDELAY 0

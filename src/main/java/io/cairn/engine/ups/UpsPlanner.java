@@ -69,7 +69,7 @@ record UpsPlanner(NutConfig config, NodeFacts facts) {
     String[] units = config.units().toArray(String[]::new);
     return List.of(
         UnitCommands.enable(units),
-        UnitCommands.renew(units),
+        UnitCommands.RELOAD,
         Command.exec("sync", "--file-system", "/etc/nut"),
         Command.script("systemctl start -- " + Shell.join(config.units())));
   }
@@ -93,7 +93,14 @@ record UpsPlanner(NutConfig config, NodeFacts facts) {
             STOP,
             CLEAR,
             Command.script("[ ! -d /etc/nut ] || echo MODE=none > /etc/nut/nut.conf"),
-            Command.exec("rm", "-f", "--", NutConfig.PASSWORD.path(), UpsMarker.PATH))
+            Command.exec(
+                "rm",
+                "-f",
+                "--",
+                NutConfig.PASSWORD.path(),
+                NutConfig.RESTART.path(),
+                UpsMarker.PATH),
+            UnitCommands.RELOAD)
         .build();
   }
 }

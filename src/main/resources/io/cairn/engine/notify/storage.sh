@@ -34,15 +34,15 @@ read_smart() {
   @smart@
 }
 
-# Every half hour, as smartd(8) does, and in each round while a disk is failing.
+# Every half hour, as smartd(8) does, and in each round while a disk is failing. A blocked smartctl keeps the lock.
 check_smart() {
   [ -e "$run/seen-smart" ] || [ -z "$(find "$run/smart" -mmin -30 2> /dev/null)" ] || return 0
-  read_smart > "$run/smart" || return 0
+  { flock --nonblock 6 && read_smart || echo 'smart unknown'; } > "$run/smart" 6> "$run/smart.lock"
   disks=$(sed -n 's/^smart failing //p' "$run/smart" | paste -s -d ';')
   if [ -n "$disks" ]; then
     ! is_due smart 0 || raise smart disk-failing warning "$self" "a disk of $self predicts its failure" "$disks." 'cairn status'
-  elif [ -s "$run/smart" ] && is_over smart; then
-    resolve smart disk-recovered "$self" "no disk of $self predicts its failure" 'All disks that answer pass their SMART health check.'
+  elif [ -s "$run/smart" ] && ! grep -q '^smart unknown' "$run/smart" && is_over smart; then
+    resolve smart disk-recovered "$self" "no disk of $self predicts its failure" 'The disk passes its SMART health check again, or is gone.'
   fi
 }
 

@@ -83,24 +83,35 @@ recover() { # KIND UNIT
 
 is_recent() { [ -n "$(find "$1" -mmin "-$2" 2> /dev/null)" ]; } # FILE MINUTES
 
-# False for a dual-primary resource, and for a stacked one, whose peer is the third node.
-has_standby() {
-  case "${OCF_RESKEY_CRM_meta_clone_max:-1}: $resources " in 1:*" $resource "*) ;; *) return 1 ;; esac
-}
+# The disk of a stacked resource is another resource, and its peer is the third node.
+is_stacked() { case " $resources " in *" $resource "*) return 1 ;; esac; }
 
 # The peer's attributes are deleted when its Pacemaker leaves the cluster.
-can_peer_take_over() {
-  attrd_updater --query --node "$peer" --name "cairn-replica-$resource" 2> /dev/null | grep -q -E 'value="(uptodate|usable)"' &&
-    is_unbanned "$peer" && ! crm_standby --query --quiet --node "$peer" 2> /dev/null | grep -q -i -x -E 'on|true|yes|y|1'
+peer_attribute() { attrd_updater --query --node "$peer" --name "cairn-$1-$resource" 2> /dev/null; }
+
+is_peer_at_migration_threshold() {
+  crm_failcount --query --quiet --resource "cairn-$resource" --node "$peer" 2> /dev/null | grep -q -x -E '[3-9]|[0-9]{2,}|INFINITY'
 }
 
-# The peer's fail count has reached migration-threshold. That count expires, so each unit keeps the verdict until it has
-# not failed for ten minutes.
+# A ban with a lifetime, which may have ended, is no empty element (Pacemaker, tools/crm_resource_ban.c).
+can_peer_take_over() {
+  peer_attribute replica | grep -q -E 'value="(uptodate|usable)"' && is_unbanned "$peer" && ! is_peer_at_migration_threshold &&
+    ! cibadmin --query --scope constraints 2> /dev/null | grep -q "id=\"cli-ban-cairn-$resource-on-$peer\"[^>]*/>" &&
+    ! crm_standby --query --quiet --node "$peer" 2> /dev/null | grep -q -i -x -E 'on|true|yes|y|1'
+}
+
+# A private attribute is not written to the CIB (attrd_updater(8)).
+report_failure() { # REASON
+  attrd_updater --private --name "cairn-failed-$resource" --update "$failed " > /dev/null 2>&1
+  give_up "$1"
+}
+
+# The peer's fail count expires, so a unit keeps this verdict until it has not failed for ten minutes, or the peer reboots.
 has_failed_on_both() {
+  theirs=$(peer_attribute failed)
   for failure in $failed; do
-    is_recent "$run/broken-${failure#*:}" 10 ||
-      crm_failcount --query --quiet --resource "cairn-$resource" --node "$peer" 2> /dev/null | grep -q -x -E '[3-9]|[0-9]{2,}|INFINITY' ||
-      return 1
+    case $theirs in *":${failure#*:} "*) ;; *) return 1 ;; esac
+    is_recent "$run/broken-${failure#*:}" 10 || is_peer_at_migration_threshold || return 1
     touch "$run/broken-${failure#*:}"
   done
 }
@@ -110,7 +121,7 @@ is_failover_useless() {
   case $failed in *fatal:*.mount* | *ended:*.mount*) return 1 ;; esac
   if is_full; then
     say err 'a file system is full: not failing over'
-  elif ! has_standby; then
+  elif is_stacked || [ "${OCF_RESKEY_CRM_meta_clone_max:-1}" -gt 1 ]; then
     return 1
   elif has_failed_on_both; then
     say err "failed on $peer too: the other layers stay up"
@@ -139,6 +150,8 @@ is_disk_hung() {
 }
 
 can_all_fail_over() {
+  # the peer needs the witness's vote (corosync-quorumtool(8))
+  ! grep -q -s 'algorithm: ffsplit' /etc/corosync/corosync.conf || corosync-quorumtool -s | grep -q " A,V,[A-Z]* $peer\$" || return 1
   for resource in $resources; do
     read_state
     case $state in
@@ -151,7 +164,7 @@ can_all_fail_over() {
 # A stop would wait for the hung disk, and DRBD's own disk-timeout can panic the kernel or corrupt memory (drbd.conf(5)).
 # Fencing ends all resources of the node, so each must be able to fail over.
 needs_fencing() {
-  is_disk_hung || return 1
+  ! is_stacked && is_disk_hung || return 1
   say err 'the local disk has completed no request for two minutes'
   [ -z "$(ls /run/cairn/paused 2> /dev/null)" ] && (can_all_fail_over)
 }
@@ -173,7 +186,7 @@ monitor() {
   reason=$last_words stays=''
   ! is_failover_useless || stays=yes
   for failure in $failed; do
-    recover "${failure%%:*}" "${failure#*:}" || [ -n "$stays" ] || { give_up "$reason"; return 1; }
+    recover "${failure%%:*}" "${failure#*:}" || [ -n "$stays" ] || { report_failure "$reason"; return 1; }
   done
 }
 
@@ -224,9 +237,11 @@ start() {
   # with a timeout, because a unit in a restart loop keeps the job open
   timeout 30 systemctl start -- "$target"
   while examine; [ -z "$failed" ] && [ -n "$pending" ]; do sleep 1; done
-  [ -n "$failed" ] || return 0
-  [ "$(systemctl is-system-running)" = stopping ] || echo "$last_words" > "$start_failure"
-  is_failover_useless || { give_up; return 1; }
+  if [ -n "$failed" ] && ! is_failover_useless; then
+    [ "$(systemctl is-system-running)" = stopping ] || echo "$last_words" > "$start_failure"
+    report_failure "$last_words"
+    return 1
+  fi
 }
 
 # A process with an open file must not get the node fenced, which is what a failed stop does. If the kernel holds the

@@ -20,7 +20,16 @@ is_other_node_up() {
   return 1
 }
 
-echo 'the battery is low: stopping all layers'
+# On battery, upsmon 2.8.1 gives up after a single failed poll (upsmon.c, is_ups_critical).
+for _ in 1 2 3 4 5; do
+  case $(timeout 3 upsc @ups@ ups.status 2> /dev/null) in
+    '' | WAIT) sleep 3 ;;
+    *FSD* | *LB*) break ;;
+    *) echo 'the battery is not low'; exec systemctl restart --no-block nut-monitor.service ;;
+  esac
+done
+
+echo 'the battery is low, or unknown: stopping all layers'
 if systemctl --quiet is-active pacemaker.service; then
   # two of upsmon's polls, so that the standby is leaving, and takes nothing over
   ! grep -q -s ' ro:Primary/' /proc/drbd || sleep 5

@@ -38,7 +38,7 @@ class StackAgentTest {
           --property=Wants,ConsistsOf) [ ! -e failed-part ] || printf 'part.service\\npart.service\\n' ;;
           is-failed) [ -e failed-part ] ;;
         esac""");
-    node.program("attrd_updater", "echo 'name=\"cairn-replica-r0\" host=\"b\" value=\"uptodate\"'");
+    peerHasFailed("db.service");
     node.program("crm_standby", "echo off");
     node.program("crm_failcount", "echo 2");
     node.program("ask", "");
@@ -277,5 +277,38 @@ class StackAgentTest {
     requests(state, 4, pending);
     assertThat(monitorAt(1000)).isZero();
     assertThat(monitorAt(2000)).isZero();
+  }
+
+  private void peerHasFailed(String unit) throws IOException {
+    node.program(
+        "attrd_updater",
+        """
+        case $* in
+          *cairn-replica-r0) echo 'value="uptodate"' ;;
+          *cairn-failed-r0) echo 'value=" ended:%s "' ;;
+        esac"""
+            .formatted(unit));
+  }
+
+  @Test
+  void aPeerThatFailedForAnotherUnitGetsTheStackWhenItsCountExpires() throws Exception {
+    service("failed", 0);
+    peerHasFailed("web.service");
+    node.program("crm_failcount", "echo 3");
+    assertThat(node.run("stack.sh", "start")).isZero();
+    node.program("crm_failcount", "echo 0");
+    assertThat(node.run("stack.sh", "start")).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NV, 0", "V, 1"})
+  void aHungDiskFencesOnlyIfThePeerHasTheWitnessVote(String vote, int status) throws Exception {
+    node.write("etc/corosync/corosync.conf", "algorithm: ffsplit\n");
+    node.program(
+        "corosync-quorumtool",
+        "echo '  1  1  A,V,NMW a (local)'; echo '  2  1  A," + vote + ",NMW b'");
+    requests(PRIMARY, 4, "lo:2 pe:0 ua:0 ap:2");
+    assertThat(monitorAt(1000)).isZero();
+    assertThat(monitorAt(1120)).isEqualTo(status);
   }
 }
