@@ -1,6 +1,7 @@
 package io.cairn.engine.ups;
 
 import io.cairn.engine.UpsMarker;
+import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.SecretFile;
@@ -8,10 +9,12 @@ import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.Ups;
+import io.cairn.shell.Reply;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The files and units of NUT on one node. */
@@ -58,9 +61,16 @@ record NutConfig(Ups ups, NodeName node, Cluster cluster) {
   /** Prints the file without its password; a foreign file, which has other passwords, as empty. */
   static Probe probe(ManagedFile file) {
     return new Probe(
-        file.probe().name(),
+        "ups:" + file.path(),
         "[ -e %1$s ] || exit 3; ! grep -q -x -F %2$s %1$s || sed -E 's|[0-9a-f]{40}|%3$s|' %1$s"
             .formatted(file.path(), Shell.quote(ManagedFile.HEADER.strip()), SECRET));
+  }
+
+  boolean isIn(NodeFacts facts) {
+    return files().stream()
+        .allMatch(
+            file ->
+                facts.reply(probe(file).name()).map(Reply::out).equals(Optional.of(file.text())));
   }
 
   private ManagedFile script() {

@@ -36,7 +36,7 @@ record UpsPlanner(NutConfig config, NodeFacts facts) {
 
   /** The monitor stops first and starts last, so an interrupted step is planned again. */
   Optional<Step> install() {
-    boolean isCurrent = config.files().stream().allMatch(file -> file.isIn(facts));
+    boolean isCurrent = config.isIn(facts);
     if (isCurrent && UpsFacts.of(facts).stoppedUnits().isEmpty()) {
       return Optional.empty();
     }
