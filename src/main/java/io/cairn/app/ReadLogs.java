@@ -2,12 +2,17 @@ package io.cairn.app;
 
 import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
+import io.cairn.app.session.AppContext;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.engine.Context;
 import io.cairn.engine.LogEntry;
 import io.cairn.engine.fact.Probe;
+import io.cairn.graph.Cluster;
 import io.cairn.graph.NodeName;
+import io.cairn.host.Host;
+import io.cairn.host.NodeLock;
+import io.cairn.host.ScriptOutcome;
 import io.cairn.operate.JournalQuery;
 import io.cairn.operate.JournalQuery.Page;
 import io.cairn.shell.Printable;
@@ -32,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
@@ -97,7 +103,7 @@ public record ReadLogs(
         page.get().entries().forEach(output);
         cursor = page.get().cursor().isPresent() ? page.get().cursor() : cursor;
       } else if (wasRead) {
-        warnUnread(node, reply);
+        invocation.reporter().warn(unread(node, reply));
       }
       wasRead = page.isPresent();
     }
@@ -154,14 +160,45 @@ public record ReadLogs(
     return new JournalQuery(session.cluster(), layer.map(session::layer), withOutput);
   }
 
-  /** The answers of the nodes, which are asked at the same time. */
+  /**
+   * The newest entries for the web page, the newest first, without the workloads' own output. Not
+   * in a session, which would take over the server's handling of Ctrl-C.
+   */
+  String latest(Cluster cluster, int count) {
+    AppContext.Connector connector =
+        invocation.context().transport().in(invocation.place(), cluster);
+    StringBuilder text = new StringBuilder();
+    Map<NodeName, Page> pages =
+        pages(
+            new JournalQuery(cluster, Optional.empty(), false),
+            (node, probe) -> {
+              try (Host host = connector.to(cluster.node(node), new NodeLock.Reading())) {
+                return host.query(probe.script(), Duration.ofMinutes(1), _ -> {})
+                        instanceof ScriptOutcome.Ended(Reply reply)
+                    ? Optional.of(reply)
+                    : Optional.empty();
+              }
+            },
+            warning -> text.append(warning).append('\n'));
+    merged(pages).reversed().stream()
+        .limit(count)
+        .forEach(entry -> text.append(LogsView.text(entry, Screen.plain(160))));
+    return text.toString();
+  }
+
   private Map<NodeName, Page> pages(Session session, JournalQuery query) {
+    return pages(query, session.connection()::ask, invocation.reporter()::warn);
+  }
+
+  /** The answers of the nodes, which are asked at the same time. */
+  private Map<NodeName, Page> pages(
+      JournalQuery query, BiFunction<NodeName, Probe, Optional<Reply>> ask, Consumer<String> warn) {
     Map<NodeName, CompletableFuture<Optional<Reply>>> replies = new LinkedHashMap<>();
-    for (NodeName node : session.cluster().nodes().keySet()) {
+    for (NodeName node : query.cluster().nodes().keySet()) {
       replies.put(
           node,
           CompletableFuture.supplyAsync(
-              () -> session.connection().ask(node, query.between(since, until, node)), THREADS));
+              () -> ask.apply(node, query.between(since, until, node)), THREADS));
     }
     Map<NodeName, Page> pages = new LinkedHashMap<>();
     replies.forEach(
@@ -171,28 +208,21 @@ public record ReadLogs(
                 .filter(Reply::ok)
                 .ifPresentOrElse(
                     answer -> pages.put(node, query.parse(node, answer.out())),
-                    () -> warnUnread(node, reply.join())));
+                    () -> warn.accept(unread(node, reply.join()))));
     pages.forEach(
         (node, page) -> {
           if (page.isCut()) {
-            invocation
-                .reporter()
-                .warn(
-                    "%s has over %d entries; only the newest are shown. Use --until for older ones."
-                        .formatted(node, JournalQuery.LIMIT));
+            warn.accept(
+                "%s has over %d entries; only the newest are shown. Use --until for older ones."
+                    .formatted(node, JournalQuery.LIMIT));
           }
         });
     return pages;
   }
 
-  private void warnUnread(NodeName node, Optional<Reply> reply) {
-    invocation
-        .reporter()
-        .warn(
-            node
-                + reply
-                    .map(it -> ": " + Printable.line(it.err().strip()))
-                    .orElse(" does not answer"));
+  private static String unread(NodeName node, Optional<Reply> reply) {
+    return node
+        + reply.map(it -> ": " + Printable.line(it.err().strip())).orElse(" does not answer");
   }
 
   private static List<LogEntry> merged(Map<NodeName, Page> pages) {

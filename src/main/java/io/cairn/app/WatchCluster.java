@@ -36,6 +36,8 @@ public final class WatchCluster implements AutoCloseable {
   /** The longest time that a survey takes. */
   public static final Duration LONGEST = SurveyRounds.LONGEST;
 
+  private static final int LOG_ENTRIES = 2000;
+
   private final Invocation invocation;
   private String digest;
   private volatile Nodes nodes;
@@ -82,6 +84,13 @@ public final class WatchCluster implements AutoCloseable {
   /** The first results of the running survey, as sentences; any thread may ask. */
   public String previews() {
     return nodes.rounds().previews();
+  }
+
+  /** The last day's timeline of {@code cairn logs}; any thread may ask. */
+  public String logs() {
+    Instant since = Instant.now().minus(Duration.ofDays(1));
+    return new ReadLogs(invocation, Optional.empty(), since, Optional.empty())
+        .latest(nodes.cluster(), LOG_ENTRIES);
   }
 
   private Optional<ManageAlerts.Timeline> timeline(Observed observed) {

@@ -6,6 +6,7 @@ import java.util.Map;
 /** A response, before the headers that all responses share are added. */
 record HttpAnswer(int status, String type, String body, Map<String, String> headers) {
   static final String HTML = "text/html; charset=utf-8";
+  static final String TEXT = "text/plain; charset=utf-8";
 
   HttpAnswer {
     headers = Map.copyOf(headers);
@@ -17,11 +18,11 @@ record HttpAnswer(int status, String type, String body, Map<String, String> head
 
   /** The answer to a request whose work continues in the background. */
   static HttpAnswer accepted() {
-    return new HttpAnswer(202, "text/plain; charset=utf-8", "", Map.of());
+    return new HttpAnswer(202, TEXT, "", Map.of());
   }
 
   static HttpAnswer error(int status, String why) {
-    return new HttpAnswer(status, "text/plain; charset=utf-8", why + "\n", Map.of());
+    return new HttpAnswer(status, TEXT, why + "\n", Map.of());
   }
 
   HttpAnswer with(String header, Object value) {

@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
@@ -16,7 +18,7 @@ import org.eclipse.jetty.util.Fields;
  * The answer to each request: the access checks, and then a file, the page, the metrics or a
  * change.
  */
-final class Routes {
+public final class Routes {
   /** The version of the format that {@code Metrics} writes. */
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -24,17 +26,22 @@ final class Routes {
   private final ListenAddress address;
   private final AccessToken token;
   private final LatestSurvey latest;
+  private final Supplier<String> logs;
+  private final Semaphore logReader = new Semaphore(1);
   private final Optional<ChangeRoutes> changes;
 
-  Routes(
+  /** Without {@code changes}, the server is read-only. */
+  public Routes(
       ListenAddress address,
       AccessToken token,
       LatestSurvey latest,
+      Supplier<String> logs,
       Optional<ChangeRoutes> changes) {
     this.changes = changes;
     this.address = address;
     this.token = token;
     this.latest = latest;
+    this.logs = logs;
   }
 
   HttpAnswer answer(Request request) {
@@ -87,6 +94,7 @@ final class Routes {
     }
     return switch (request.getHttpURI().getPath()) {
       case "/live" -> live(request, mayChange);
+      case "/logs" -> logs(request);
       // so that the token for changes never ends up in the configuration of Prometheus
       case "/metrics" ->
           mayChange
@@ -94,6 +102,21 @@ final class Routes {
               : metrics();
       default -> HttpAnswer.error(HttpStatus.NOT_FOUND_404, "There is no such page.");
     };
+  }
+
+  /** One request at a time, since each logs in to all nodes. */
+  private HttpAnswer logs(Request request) {
+    // a node that hangs outlasts the idle timeout
+    request.addIdleTimeoutListener(_ -> false);
+    if (!logReader.tryAcquire()) {
+      return HttpAnswer.error(
+          HttpStatus.TOO_MANY_REQUESTS_429, "The logs are being read. Try again in a moment.");
+    }
+    try {
+      return HttpAnswer.ok(HttpAnswer.TEXT, logs.get());
+    } finally {
+      logReader.release();
+    }
   }
 
   private HttpAnswer metrics() {

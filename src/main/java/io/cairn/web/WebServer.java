@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
@@ -54,18 +53,11 @@ public final class WebServer implements AutoCloseable {
   /**
    * Starts to listen.
    *
-   * @param changes empty for a read-only server
    * @param bugs receives each exception that a request causes; the client learns no details
    */
-  public WebServer(
-      ListenAddress address,
-      AccessToken token,
-      LatestSurvey latest,
-      Optional<ChangeRoutes> changes,
-      Consumer<RuntimeException> bugs) {
+  public WebServer(ListenAddress address, Routes routes, Consumer<RuntimeException> bugs) {
     this.address = address;
     this.connector = connector(server, address);
-    Routes routes = new Routes(address, token, latest, changes);
     server.addConnector(connector);
     server.addBean(new NetworkConnectionLimit(CONNECTIONS, server));
     server.setHandler(

@@ -85,6 +85,16 @@ document.addEventListener('toggle', ({ target }) => {
   if (target.tagName === 'DETAILS') expanded[target.open ? 'add' : 'delete'](target.id);
 }, true);
 
+element('read-logs').addEventListener('click', async () => {
+  setText(element('logs'), 'Reading the journals of the nodes.');
+  try {
+    const answer = await fetch('logs', { headers: { Authorization: authorization() } });
+    setText(element('logs'), await answer.text() || 'No entries.');
+  } catch {
+    setText(element('logs'), 'There is no connection to cairn serve.');
+  }
+});
+
 element('close').addEventListener('click', () => element('drawer').close());
 element('drawer').addEventListener('click', ({ target }) => {
   if (target === element('drawer')) target.close();

@@ -76,6 +76,19 @@ class BrowserTest {
   }
 
   @Test
+  void theLogsAreReadOnRequestAndStayText() throws IOException {
+    try (Served served = new Served()) {
+      served.show("automatic/witness");
+      Chromium browser = open(served);
+      browser.awaitText("ha: healthy");
+      assertThat(browser.text()).doesNotContain(Served.LOG);
+      browser.eval("element('read-logs').click(), element('logs').scrollIntoView(), ''");
+      browser.awaitText(Served.LOG);
+      browser.screenshot("logs");
+    }
+  }
+
+  @Test
   void anOldSurveyIsNotShownAsHealthy() throws IOException {
     try (Served served = new Served()) {
       served.show("automatic/witness");

@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** A server on a free loopback port that shows recorded cases, with a clock that the test moves. */
 public final class Served implements AutoCloseable {
+  static final String LOG = "db1 cairn-stack: <b>restarting</b> db.service";
   static final Path CASES = Path.of("src/test/resources/cases/plan");
   static final Instant START = Instant.parse("2026-12-01T12:00:00Z");
 
@@ -49,7 +50,8 @@ public final class Served implements AutoCloseable {
   }
 
   Served(ListenAddress address, Optional<ChangeRoutes> changes) {
-    server = new WebServer(address, token, latest, changes, bugs::add);
+    server =
+        new WebServer(address, new Routes(address, token, latest, () -> LOG, changes), bugs::add);
   }
 
   static WatchCluster.Survey survey(Context context, Instant time) {

@@ -61,7 +61,7 @@ class WebServerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/live", "/metrics", "/cluster.yaml"})
+  @ValueSource(strings = {"/live", "/logs", "/metrics", "/cluster.yaml"})
   void refusesARequestWithoutTheToken(String path) throws IOException {
     served.show("automatic/witness");
     String line = "GET " + path;

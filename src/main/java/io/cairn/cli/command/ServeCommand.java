@@ -13,6 +13,7 @@ import io.cairn.web.AccessToken;
 import io.cairn.web.ChangeRoutes;
 import io.cairn.web.LatestSurvey;
 import io.cairn.web.ListenAddress;
+import io.cairn.web.Routes;
 import io.cairn.web.TlsIdentity;
 import io.cairn.web.WebServer;
 import java.nio.file.Path;
@@ -120,7 +121,10 @@ public final class ServeCommand implements Callable<Integer> {
               Duration.ofSeconds(interval), invocation.isLab(), Clock.systemUTC(), watch::previews);
       Optional<ChangeRoutes> changes = changeToken.map(it -> new ChangeRoutes(it, runner));
       try (WebServer server =
-          new WebServer(address, token, latest, changes, ServeCommand::reportBug)) {
+          new WebServer(
+              address,
+              new Routes(address, token, latest, watch::logs, changes),
+              ServeCommand::reportBug)) {
         printLink(server, token, tokenFile, "Open this link in a browser");
         changeToken.ifPresent(
             it ->
