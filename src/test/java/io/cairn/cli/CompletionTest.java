@@ -79,7 +79,8 @@ class CompletionTest {
   @Test
   void filesAndWords() throws IOException {
     assertThat(completed("plan", "-f", "clu")).containsExactly("cluster.yaml");
-    assertThat(completed("lab", "power", "")).containsExactly("on", "off", "cycle");
+    assertThat(completed("lab", "power", ""))
+        .containsExactly("on", "off", "cycle", "pause", "resume");
     assertThat(completed("lab", "power", "off", "node2")).containsExactly("node2");
     assertThat(completed("status", "--interval", "")).containsExactly("");
   }

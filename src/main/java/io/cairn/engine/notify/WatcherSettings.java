@@ -1,6 +1,7 @@
 package io.cairn.engine.notify;
 
 import io.cairn.engine.Engines;
+import io.cairn.engine.LayerEngine;
 import io.cairn.engine.fact.DeviceNames;
 import io.cairn.engine.readiness.HealthCheck;
 import io.cairn.engine.readiness.Monitored;
@@ -149,9 +150,12 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
       return Stream.empty();
     }
     Optional<HealthCheck> check =
-        engines.of(layer) instanceof Monitored engine
-            ? engine.healthCheck(layer, node, cluster)
-            : Optional.empty();
+        engines
+            .implementing(LayerEngine.class)
+            .filter(engine -> engine.owns(layer) && engine instanceof Monitored)
+            .map(Monitored.class::cast)
+            .findFirst()
+            .flatMap(engine -> engine.healthCheck(layer, node, cluster));
     long seconds =
         Math.max(WORKLOAD_SECONDS, check.map(each -> each.tolerance().toSeconds()).orElse(0L));
     return Units.active(layer, cluster).stream()

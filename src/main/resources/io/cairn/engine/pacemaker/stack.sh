@@ -308,7 +308,8 @@ stop() {
 
 case $1 in
   start) load; start ;;
-  stop) load; stop ;;
+  # at this priority the journal is synced at once, and keeps the cause through the fencing (journald.conf(5), SyncIntervalSec=)
+  stop) load; stop || { say crit 'the stop has failed: Pacemaker fences this node'; exit 1; } ;;
   monitor | status) load; monitor ;;
   validate-all) [ -n "$resource" ] || exit 2 ;;
   meta-data)
