@@ -50,7 +50,9 @@ final class ChangeBrowserTest {
 
       browser.open(served.link(), 1440, 1100, "dark");
       browser.awaitText("3 of ");
-      assertThat(browser.eval("document.querySelectorAll('main button').length")).isEqualTo("0");
+      assertThat(
+              browser.eval("[...document.querySelectorAll('main button')].map(it => it.id).join()"))
+          .isEqualTo("read-logs");
       browser.open(link, 360, 1700, "dark");
       browser.awaitText("3 of ");
       browser.screenshot("change-phone");
