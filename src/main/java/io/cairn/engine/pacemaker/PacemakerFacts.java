@@ -53,10 +53,7 @@ record PacemakerFacts(
             Scripts.text("probe.sh"),
             List.of("corosync.service", "pacemaker.service", Qdevice.UNIT, Sbd.UNIT)),
         new Probe(CONFIGURATION, Scripts.text("cib-probe.sh")),
-        new Probe(
-                STATUS,
-                "! command -v crm_mon > /dev/null || timeout 20 crm_mon --one-shot --output-as=xml 2> /dev/null || true")
-            .withPreview(QUORUM));
+        new Probe(STATUS, Scripts.text("status-probe.sh")).withPreview(QUORUM));
   }
 
   static PacemakerFacts of(NodeFacts facts) {
@@ -71,7 +68,9 @@ record PacemakerFacts(
 
   private static Set<String> words(NodeFacts facts) {
     Set<String> words = new LinkedHashSet<>(said(facts, NODE).lines().toList());
-    facts.reply(CONFIGURATION).ifPresent(reply -> reply.err().lines().forEach(words::add));
+    for (String probe : List.of(CONFIGURATION, STATUS)) {
+      facts.reply(probe).ifPresent(reply -> reply.err().lines().forEach(words::add));
+    }
     return words;
   }
 
@@ -265,7 +264,7 @@ record PacemakerFacts(
 
   /** Whether a Cairn command has requested maintenance mode, which then ends with the command. */
   boolean hasLease() {
-    return hasMetaAttributes("hold-");
+    return words.contains("lease") || hasMetaAttributes("hold-");
   }
 
   /** Whether {@code cairn pause} has requested maintenance mode. */
