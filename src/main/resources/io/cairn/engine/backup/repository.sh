@@ -57,18 +57,28 @@ at_once() {
 }
 # restic may exit before it has passed on ssh's error message (internal/backend/sftp/sftp.go, startClient).
 # shellcheck disable=SC2086
-why_no_session() { printf '\n%s' "$(sftp -b /dev/null $login "$account" 2>&1 | tr -d '\r' | grep -v '^Connection closed$' | tail -n 2)"; }
+why_no_session() {
+  echo
+  { sftp -b /dev/null $login "$account" 2>&1 && echo 'the next login succeeded'; } | tr -d '\r' | grep -v '^Connection closed$' | tail -n 2
+}
 # Pruning needs the exclusive lock, and all layers start in the same minute. restic waits for a lock only from 0.16 on.
 at_place() (
   waited=0
   while true; do
     status=0
     { wrong=$(at_once "$@" 2>&1 >&9 9>&-) || status=$?; } 9>&1
-    case $status:$wrong in [!0]*'already locked'*) [ $waited -lt 12 ] || break ;; *) break ;; esac
-    [ $waited != 0 ] || progress 'waiting for another backup to unlock the repository' >&2
+    case $wrong in *'Permission denied'*) ;; *'unable to start the sftp session'*) wrong="$wrong$(why_no_session)" ;; esac
+    case $status:$wrong in
+      [!0]*'already locked'*) awaited='another backup to unlock the repository' ;;
+      # sshd drops connections while many clients log in, and since OpenSSH 9.8 for at least 15 s after a few failed logins,
+      # such as those before the key was authorized (sshd_config(5), MaxStartups and PerSourcePenalties).
+      [!0]*kex_exchange_identification* | [!0]*'the next login succeeded') awaited='the SSH server to accept connections' ;;
+      *) break ;;
+    esac
+    [ $waited -lt 12 ] || break
+    [ $waited != 0 ] || progress "waiting for $awaited" >&2
     waited=$((waited + 1)); sleep 10
   done
-  case $wrong in *'unable to start the sftp session'*) wrong="$wrong$(why_no_session)" ;; esac
   [ -z "$wrong" ] || printf '%s\n' "$wrong" >&2
   exit $status
 )
