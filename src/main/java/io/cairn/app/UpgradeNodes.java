@@ -95,7 +95,7 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, boolean offlin
         file,
         node,
         Optional.empty(),
-        now -> Verdict.of(Status.of(now)).isHealthy() && Recovery.awayFromHome(now, node).isEmpty(),
+        now -> Verdict.of(Status.of(now).duringUpgrade()).isHealthy() && Recovery.awayFromHome(now, node).isEmpty(),
         node + " is upgraded, but the cluster is not healthy again: see 'cairn status'.");
     invocation.reporter().say(summary(node, due, changed.reboots()));
     return Result.DONE;
@@ -162,7 +162,7 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, boolean offlin
 
   /** The node that is being upgraded may be in standby. */
   private static Verdict butForStandby(Context context, NodeName node) {
-    Status status = Status.of(context);
+    Status status = Status.of(context).duringUpgrade();
     List<NodeState> aspects =
         status.aspects().stream()
             .filter(each -> !(each.node().equals(node) && PacemakerOperations.isOnlyStandby(each)))

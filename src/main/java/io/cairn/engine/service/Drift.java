@@ -123,7 +123,7 @@ record Drift(Layer.Service layer, Context context) {
   }
 
   /** Includes the packages behind a metapackage, and extensions: postgresql-17-postgis-3. */
-  private Map<String, String> versions(NodeName node) {
+  Map<String, String> versions(NodeName node) {
     Set<String> names = names(layer);
     Map<String, String> versions =
         new HashMap<>(context.facts(node).orElseThrow().system().packages());

@@ -1,5 +1,7 @@
 package io.cairn.view.status;
 
+import io.cairn.diagnostic.Code;
+import io.cairn.engine.Health;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.AdminStates;
 import io.cairn.engine.Context;
@@ -81,6 +83,21 @@ public record Status(
                 engines.stream().flatMap(e -> unanswered.nodeStates(e).stream()))
             .toList(),
         Planner.findings(context));
+  }
+
+  /** The status in which a standby is healthy if only its turn in a rolling upgrade is missing. */
+  public Status duringUpgrade() {
+    return new Status(cluster, selection, observed, layers.stream().map(Status::duringUpgrade).toList(), aspects, findings);
+  }
+
+  private static LayerState duringUpgrade(LayerState state) {
+    boolean isOnlyOlder =
+        state.health() == Health.DEGRADED
+            && state.findings().stream().anyMatch(it -> it.is(Code.SERVICE_OLDER_VERSION))
+            && state.findings().stream().allMatch(it -> it.is(Code.SERVICE_OLDER_VERSION) || it.is(Code.SERVICE_PACKAGES_DIFFER) || it.is(Code.SERVICE_CONFIGURATION_DIFFERS));
+    return isOnlyOlder
+        ? new LayerState(state.layer(), state.node(), Health.OK, state.activity(), state.detail(), state.sync(), state.findings())
+        : state;
   }
 
   /** The nodes to show, in file order. */

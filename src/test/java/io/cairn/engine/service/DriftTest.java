@@ -1,5 +1,8 @@
 package io.cairn.engine.service;
 
+import io.cairn.engine.Context;
+import io.cairn.diagnostic.Finding;
+import io.cairn.view.status.Status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.engine.Health;
@@ -87,5 +90,26 @@ final class DriftTest {
     assertThat(warnings())
         .containsExactly(
             "SERVICE-05 mariadb-plugin-s3 is missing here and 1 on n2; mariadb-server-core is 2 here and 1 on n2");
+  }
+
+  @Test
+  void anOlderMajorVersionDegradesTheStandbyButNotAnUpgrade() {
+    node("n1", ":").installed("mariadb-server", "1:10.6.18-1");
+    node("n2", ":").installed("mariadb-server", "1:10.11.6-0+deb12u1");
+    Context context = stack.context();
+    ServiceEngine engine = new ServiceEngine();
+    Status status = new Status(context.cluster(), context.observed(), engine.states(context), List.of(), List.of());
+
+    assertThat(status.layers()).extracting(LayerState::health).containsExactly(Health.DEGRADED, Health.OK);
+    assertThat(status.duringUpgrade().layers()).extracting(LayerState::health).containsOnly(Health.OK);
+    assertThat(engine.startObstacle(stack.layer("db"), new NodeName("n1"), context)).map(Finding::code).hasValue("SERVICE-09");
+  }
+
+  @Test
+  void anOlderPatchLevelIsOnlyAWarning() {
+    node("n1", ":").installed("mariadb-server", "1:10.11.4-1");
+    node("n2", ":").installed("mariadb-server", "1:10.11.6-1");
+
+    assertThat(warnings()).singleElement().asString().startsWith("SERVICE-05");
   }
 }
