@@ -33,8 +33,8 @@ final class AddressUnit {
   /** Shell that succeeds if the address is on its interface. */
   static String check(Layer.Address layer, NodeName node, Cluster cluster) {
     return """
-        [ -n "$(ip -oneline address show dev %2$s to %1$s 2> /dev/null)" ] || { echo '%1$s is not on %2$s' >&2; exit 1; }"""
-        .formatted(layer.address().address(), device(layer, node, cluster));
+        [ -n "$(ip -oneline address show dev %2$s to %1$s%3$s 2> /dev/null)" ] || { echo '%1$s is not on %2$s' >&2; exit 1; }"""
+        .formatted(layer.address().address(), device(layer, node, cluster), layer.address().address().isIpv4() ? "" : " -dadfailed");
   }
 
   /** The address and interface in an existing unit file, in the same form. */
@@ -59,7 +59,7 @@ final class AddressUnit {
                 [Service]
                 Type=oneshot
                 RemainAfterExit=yes
-                @start@ExecStop=/sbin/ip address delete @addressOnInterface@
+                @start@@keepOthers@ExecStop=/sbin/ip address delete @addressOnInterface@
                 Restart=on-failure
                 RestartSec=10
                 @install@""")
@@ -68,9 +68,17 @@ final class AddressUnit {
             .withShell("partOf", Units.partOf(layer, cluster))
             .withShell("start", start(layer, node, cluster))
             .withShell("addressOnInterface", onInterface(layer, node, cluster))
+            .withShell("keepOthers", keepOthers(layer, node, cluster))
             .withShell("install", Units.install(layer, cluster))
             .text();
     return ManagedFile.whole(Units.path(name(layer, cluster)), text);
+  }
+
+  /** Linux deletes all IPv4 addresses of a subnet with the first one (net/ipv4/devinet.c, __inet_del_ifa). */
+  private static String keepOthers(Layer.Address layer, NodeName node, Cluster cluster) {
+    return layer.address().address().isIpv4()
+        ? "ExecStop=-/sbin/sysctl --quiet net/ipv4/conf/%s/promote_secondaries=1\n".formatted(device(layer, node, cluster))
+        : "";
   }
 
   /** The unit's start commands as shell, for when the unit is active but the address is missing. */
@@ -84,8 +92,8 @@ final class AddressUnit {
   }
 
   // Clients wait for this, and arping(8) counts in whole seconds. So the two duplicate address
-  // probes (one may get lost) overlap, and the unit does not wait for the second that arping idles
-  // after the gratuitous ARP (iputils 20221126, arping.c, event_loop)
+  // probes (one may get lost) overlap, and the unit does not wait for the gratuitous ARPs. There are five,
+  // as in IPaddr2 (arp_count): a router that misses them all may keep the old MAC address for hours.
   private static String start(Layer.Address layer, NodeName node, Cluster cluster) {
     String address = layer.address().address().toString();
     String device = device(layer, node, cluster);
@@ -93,7 +101,7 @@ final class AddressUnit {
         ? """
           ExecStartPre=/bin/sh -c 'ask() { arping -D -q -c 1 -w 1 -I %2$s %1$s; }; ask & sleep 0.2; ask && wait $$!'
           ExecStart=/sbin/ip address replace %3$s
-          ExecStartPost=-/usr/bin/setsid --fork arping -U -q -c 1 -I %2$s %1$s
+          ExecStartPost=-/usr/bin/setsid --fork arping -U -q -c 5 -I %2$s %1$s
           """
             .formatted(address, device, onInterface(layer, node, cluster))
         : Script.of(

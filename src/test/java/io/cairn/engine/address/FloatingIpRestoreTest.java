@@ -23,7 +23,7 @@ final class FloatingIpRestoreTest {
         .containsSubsequence(
             "arping -D -q -c 1 -w 1 -I br0 10.1.0.30",
             "ip address replace 10.1.0.30/24 dev br0",
-            "setsid --fork arping -U -q -c 1 -I br0 10.1.0.30");
+            "setsid --fork arping -U -q -c 5 -I br0 10.1.0.30");
   }
 
   @Test
