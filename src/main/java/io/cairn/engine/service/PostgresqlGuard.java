@@ -1,5 +1,6 @@
 package io.cairn.engine.service;
 
+import java.util.stream.Collectors;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
@@ -15,7 +16,7 @@ import java.util.Optional;
 
 /**
  * Keeps a node from starting a PostgreSQL cluster that was upgraded on another node; see
- * postgresql-guard.sh.
+ * postgresql-guard.sh. Also makes each instance wait for the layers below the service.
  */
 final class PostgresqlGuard {
   private static final ManagedFile SCRIPT =
@@ -24,30 +25,37 @@ final class PostgresqlGuard {
           Shell.resource(PostgresqlGuard.class, "postgresql-guard.sh"));
 
   // not cairn.conf, which the drop-in of an instance would override (systemd.unit(5))
-  private static final ManagedFile DROP_IN =
-      ManagedFile.whole(
-          Units.path("postgresql@.service") + ".d/cairn-guard.conf",
-          "[Service]\nExecStartPre=/bin/sh " + SCRIPT.path() + " %I\n");
-
-  /** In the order of writing. */
-  static final List<ManagedFile> FILES = List.of(SCRIPT, DROP_IN);
+  private static final String DROP_IN = Units.path("postgresql@.service") + ".d/cairn-guard.conf";
 
   private PostgresqlGuard() {}
+
+  /**
+   * In the order of writing. Debian's instances start before postgresql.service, which has the
+   * dependencies, and wait only for /var/lib/postgresql (postgresql-common, postgresql@.service).
+   */
+  static List<ManagedFile> files(NodeName node, Cluster cluster) {
+    String order =
+        services(node, cluster).stream()
+            .filter(layer -> layer.unit().equals("postgresql.service"))
+            .map(layer -> "[Unit]\nAfter=" + ServiceUnit.below(layer, cluster) + "\n")
+            .collect(Collectors.joining());
+    return List.of(SCRIPT, ManagedFile.whole(DROP_IN, order + "[Service]\nExecStartPre=/bin/sh " + SCRIPT.path() + " %I\n"));
+  }
 
   static boolean isOn(NodeName node, Cluster cluster) {
     return !services(node, cluster).isEmpty();
   }
 
   static Optional<Step> install(NodeName node, NodeFacts facts, Cluster cluster) {
-    if (!isOn(node, cluster) || FILES.stream().allMatch(file -> file.isIn(facts))) {
+    if (!isOn(node, cluster) || files(node, cluster).stream().allMatch(file -> file.isIn(facts))) {
       return Optional.empty();
     }
     return Optional.of(
         Step.node("service", "postgresql-guard", node)
             .says(
-                "Keep PostgreSQL from starting a cluster that another node has upgraded",
-                "the old data directory stays on the replicated file system")
-            .runs(FILES.stream().map(Command::put).toList())
+                "Keep PostgreSQL from starting early, or with a cluster that another node has upgraded",
+                "the unit of its instances lacks Cairn's current drop-in")
+            .runs(files(node, cluster).stream().map(Command::put).toList())
             .runs(Command.exec("systemctl", "daemon-reload"))
             .needs(Condition.node("packages", node))
             .build());
@@ -56,7 +64,7 @@ final class PostgresqlGuard {
   /** Nothing while another service needs the guard. A daemon-reload must follow. */
   static List<Command> removal(Layer.Service layer, NodeName node, Cluster cluster) {
     return services(node, cluster).equals(List.of(layer))
-        ? List.of(Command.exec("rm", "--force", "--", DROP_IN.path(), SCRIPT.path()))
+        ? List.of(Command.exec("rm", "--force", "--", DROP_IN, SCRIPT.path()))
         : List.of();
   }
 

@@ -38,7 +38,7 @@ final class ServiceProbes {
       DpkgWrapper.FILES.forEach(file -> probes.add(file.probe()));
     }
     if (PostgresqlGuard.isOn(node, cluster)) {
-      PostgresqlGuard.FILES.forEach(file -> probes.add(file.probe()));
+      PostgresqlGuard.files(node, cluster).forEach(file -> probes.add(file.probe()));
     }
     return List.copyOf(probes);
   }
