@@ -77,6 +77,8 @@ public enum ProblemCode implements MessageCode {
   EXPORT_SERVER("FILE-151", MEANING, "Exports cannot share the node's server"),
   EXPORT_TWICE("FILE-152", MEANING, "Two exports with the same identity"),
   EXPORT_CLIENT("FILE-153", MEANING, "Client is neither a host nor a network"),
+  EXPORT_OPTIONS("FILE-182", MEANING, "Export options contradict each other"),
+  BOOLEAN_AS_TEXT("FILE-179", MEANING, "This key does not take yes or no"),
 
   GROUP_NODES("FILE-170", MEANING, "A service's DRBD resources have different nodes"),
   GROUP_PREFER("FILE-171", MEANING, "A service's DRBD resources prefer different nodes"),
@@ -165,6 +167,8 @@ public enum ProblemCode implements MessageCode {
   KERNEL_NIC_NAME("FILE-176", WARNING, "The kernel may give this name to another NIC"),
   NO_EFFECT_IN_CLOUD("FILE-177", WARNING, "The provider cannot carry out this key"),
   SSH_OF_INSTANCE("FILE-178", WARNING, "Node with 'ssh' gets a new instance"),
+  PATH_AS_COMMAND("FILE-180", WARNING, "The check is a command, but looks like the path of a URL"),
+  TOKEN_IN_URL("FILE-181", WARNING, "The webhook URL seems to contain a token"),
   NOT_ROOT("FILE-79", NOTE, "SSH user is not root"),
   BMC_ON_LINK("FILE-88", NOTE, "Fencing depends on the nodes' only network"),
   ONE_FENCE_DEVICE(

@@ -19,6 +19,10 @@ public record Readiness(String text, Duration timeout) {
 
   private static final Pattern TIMEOUT = Pattern.compile("([1-9][0-9]{0,3})(s|m|min|h)");
 
+  /** Half a check, which would be run as a command and fail only after minutes. */
+  private static final Pattern NO_COMMAND =
+      Pattern.compile("(?i:yes|no|on|off|none|auto|port|ping|localhost|(?:tcp|udp)(?:/\\d+)?|\\d+/udp)|[0-9.]+|(?:GET|HEAD) /\\S*");
+
   /** The minimum timeout: a single check may take this long. */
   private static final Duration SHORTEST = Duration.ofSeconds(10);
 
@@ -26,7 +30,10 @@ public record Readiness(String text, Duration timeout) {
 
   /** Whether the text is a port, a valid URL, or a command. */
   public static boolean isValid(String text) {
-    return !Endpoint.looksLikeUrl(text) || Endpoint.parse(text).isPresent();
+    if (text.matches("\\d{1,5}")) {
+      return Integer.parseInt(text) <= 65_535;
+    }
+    return Endpoint.parse(text).isPresent() || !(Endpoint.looksLikeUrl(text) || NO_COMMAND.matcher(text).matches());
   }
 
   /** Parses a duration from {@code 10s} to {@code 1h}; empty for anything else. */

@@ -10,7 +10,8 @@ final class CanonicalSpelling {
   static String usual(TextRule rule, String text) {
     return switch (rule) {
       case MOUNT -> text.replaceFirst("/$", "");
-      case MODE -> text.length() == 3 ? "0" + text : text;
+      case MODE -> "0" + text.substring(text.length() - 3);
+      case IQN -> text.matches("(?:IQN|EUI).*") ? text.toLowerCase(Locale.ROOT) : text;
       case COMMAND -> text.replaceFirst("\n\\z", "");
       case READY -> ready(text.replaceFirst("\n\\z", ""));
       case READY_TIMEOUT -> text.replace(" ", "").replaceFirst("(?<=\\d)$", "s");
@@ -31,6 +32,19 @@ final class CanonicalSpelling {
   }
 
   private static String ready(String text) {
+    if (text.matches("(?i)(?:tcp|port)[:/ =]+[1-9]\\d{0,4}|[1-9]\\d{0,4}/tcp") && !text.contains("//")) {
+      return text.replaceAll("\\D", "");
+    }
+    // mysql and mariadb are commands that test the server, and redis:6379 may name a host
+    if (text.matches("(?i)postgres(?:ql)?|redis|valkey|https?(?:[:/]\\d+(?:/\\S*)?)?")) {
+      return text.replaceFirst("(?<=[A-Za-z])[:/]", ":").replaceFirst("^[A-Za-z]+", "$0://");
+    }
+    if (text.matches("(?i)\\d+/(?!(?:tcp|udp)$)\\S*")) {
+      return (text.matches("8?443/.*") ? "https://:" : "http://:") + text;
+    }
+    if (text.matches("(?:localhost|[A-Za-z0-9-]+\\.[A-Za-z0-9.-]+)/\\S*")) {
+      return "http://" + text;
+    }
     if (text.matches("(?:\\S*:)?\\d+/tcp") && !text.contains("://")) {
       return text.replaceFirst("/tcp$", "");
     }

@@ -46,7 +46,7 @@ public final class ExportGrammar {
               OVER,
               Key.required(
                   "clients",
-                  new Shape.ListOf(TextRule.ADDRESS),
+                  new Shape.ListOf(TextRule.NFS_CLIENT),
                   "The addresses and networks that may mount the export.",
                   "[10.1.0.0/24]"),
               PATH,
@@ -55,7 +55,7 @@ public final class ExportGrammar {
                   "options",
                   new Shape.ListOf(TextRule.NFS_OPTION),
                   "rw, root_squash",
-                  "Options of exports(5), for all clients.",
+                  "Options for all clients (exports(5)): `ro`, `no_root_squash`, `all_squash`, `anonuid`, `anongid`, `insecure`, `no_wdelay`, `sec=sys`.",
                   "[no_root_squash]")),
           new LayerPage(
               "NFS export",
@@ -125,7 +125,7 @@ public final class ExportGrammar {
                   "[\"iqn.2026-01.com.example:host1\"]"),
               Key.optional(
                   "chap",
-                  new Shape.Text(TextRule.CLOUD_USER),
+                  new Shape.Text(TextRule.CHAP_USER),
                   "none; the initiator's name is enough",
                   "The user name for CHAP. `cairn apply` asks for its secret.",
                   "host1"),

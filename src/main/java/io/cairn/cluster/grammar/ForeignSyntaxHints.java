@@ -2,6 +2,8 @@ package io.cairn.cluster.grammar;
 
 /** Hints for values that are written in another tool's syntax. */
 final class ForeignSyntaxHints {
+  private static final String ONE_RECIPIENT = "For several recipients, use a mailing list, or an alias in /etc/aliases.";
+
   private ForeignSyntaxHints() {}
 
   /** A sentence; empty if the rule's own description is enough. */
@@ -20,6 +22,16 @@ final class ForeignSyntaxHints {
       case BACKUP_PLACE -> repository(text);
       case IPMI ->
           text.matches("(?:[^:]*|.*]):(?:0|\\d{5,})") ? "A port is a number from 1 to 65535." : "";
+      case NFS_CLIENT -> nfsClient(text);
+      case NFS_OPTION -> nfsOption(text);
+      case MAIL -> text.matches(".*[,; ].*") ? ONE_RECIPIENT : "";
+      case MODE -> text.matches("[1-7][0-7]{3}") ? "The setuid, setgid and sticky bits are not supported." : text.contains("=") ? "Symbolic modes are not supported." : "";
+      case ACCOUNT -> text.contains(":") ? "The group has a key of its own: 'group'." : "";
+      case SMB_USER -> text.startsWith("@") ? "Groups are not supported: list the users." : spaces(text);
+      case INTERFACE, PACKAGE, MOUNT_OPTION, IQN -> spaces(text);
+      case EXPORT_PATH -> text.startsWith("/") ? "The path is relative to the mount point." : "";
+      case SSH -> text.matches("[^\\[]*:.*:.*") ? "An IPv6 address needs brackets and quotes, as in \"root@[fd00::5]\"." : "";
+      case NODE_NAME -> text.matches("(?:.*@)?[0-9.]{7,}") ? "Declare the server under 'nodes', and write its name here." : "";
       default -> "";
     };
   }
@@ -31,7 +43,32 @@ final class ForeignSyntaxHints {
           "Declare one service layer for each unit. For Samba or NFS, use a layer of type smb or nfs.";
       case READY ->
           "The check connects to one port. To open further ports, list them in 'firewall'.";
+      case MAIL -> ONE_RECIPIENT;
       default -> "";
+    };
+  }
+
+  private static String spaces(String text) {
+    return text.contains(" ") ? "Spaces do not separate values: a list is written [a, b]." : "";
+  }
+
+  private static String nfsClient(String text) {
+    if (text.contains("(")) {
+      return "The options have a key of their own: 'options'.";
+    }
+    if (text.matches("[0-9.]*\\*[.*]*")) {
+      return "Write a network in place of the wildcard; 0.0.0.0/0 admits every IPv4 client.";
+    }
+    return text.matches("[^:]*[A-Za-z][^:]*") ? "Host names and netgroups are not supported." : spaces(text);
+  }
+
+  private static String nfsOption(String text) {
+    return switch (text.replaceFirst("=.*", "")) {
+      case "async" -> "With async, a failover loses acknowledged writes.";
+      case "fsid" -> "Cairn sets the fsid. To keep that of another server, use the key 'fsid'.";
+      case "crossmnt", "nohide" -> "Each file system needs an export of its own, so that its file handles survive a failover.";
+      case "sec" -> "Kerberos is not supported.";
+      default -> spaces(text);
     };
   }
 
@@ -55,6 +92,9 @@ final class ForeignSyntaxHints {
     }
     if (text.matches("(?:ocf|lsb|systemd|service):.*")) {
       return "Cairn runs systemd units, not Pacemaker resource agents.";
+    }
+    if (text.endsWith(".timer")) {
+      return "A timer cannot be a layer. Put a file for /etc/cron.d into the service's 'files', with a command that begins: mountpoint -q DIRECTORY &&";
     }
     return text.matches(".*\\.(?:" + TypoSuggestions.OTHER_UNITS + ")")
         ? "The unit must be a service. The sockets, timers and paths that trigger it follow it."

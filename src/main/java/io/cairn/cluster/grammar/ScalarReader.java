@@ -42,15 +42,13 @@ public final class ScalarReader {
     }
     String text = word.get().text();
     boolean isText = isText(node, rule);
+    if (rule.resembles(text) && isSwitch(node, rule)) {
+      return notASwitch(word.get(), node, rule, place);
+    }
     if (!rule.accepts(text)) {
       ProblemCode code =
           rule.resembles(text) && isText ? ProblemCode.IMPOSSIBLE : ProblemCode.BAD_VALUE;
-      problems.add(
-          problems
-              .at(code, word.get().at())
-              .saw(Problems.quote(text) + " at " + place.path(), rule.noun() + ": " + rule.rule())
-              .because(ForeignSyntaxHints.of(rule, text))
-              .correct(TypoSuggestions.meant(text, rule, place.key())));
+      invalid(code, word.get(), rule, place);
       return Optional.empty();
     }
     return isText
@@ -69,13 +67,11 @@ public final class ScalarReader {
     List<String> parts = Arrays.stream(all.get().text().split("\\s*,\\s*", -1)).distinct().toList();
     Optional<String> wrong = parts.stream().filter(part -> !rule.accepts(part)).findFirst();
     if (wrong.isPresent()) {
-      bad(
-          ProblemCode.BAD_VALUE,
-          new Word(all.get().at(), wrong.get()),
-          place,
-          rule.noun() + ": " + rule.rule(),
-          "");
+      invalid(ProblemCode.BAD_VALUE, new Word(all.get().at(), wrong.get()), rule, place);
       return Optional.empty();
+    }
+    if (isSwitch(node, rule)) {
+      return notASwitch(all.get(), node, rule, place);
     }
     return isText(node, rule)
         ? Optional.of(
@@ -85,13 +81,43 @@ public final class ScalarReader {
         : unquoted(all.get(), node, place).map(word -> new Value.Words(word.at(), List.of(word)));
   }
 
+  private void invalid(ProblemCode code, Word word, TextRule rule, Place place) {
+    problems.add(
+        problems
+            .at(code, word.at())
+            .saw(Problems.quote(word.text()) + " at " + place.path(), rule.noun() + ": " + rule.rule())
+            .because(ForeignSyntaxHints.of(rule, word.text()))
+            .correct(TypoSuggestions.meant(word.text(), rule, place.key())));
+  }
+
+  /** Rules under which "no" cannot be misread: a reference is checked against its declaration. */
+  private static final Set<TextRule> LITERAL =
+      EnumSet.of(TextRule.OPENING, TextRule.CONTENT, TextRule.CLUSTER_NAME, TextRule.NODE_NAME, TextRule.NETWORK_NAME, TextRule.LAYER_NAME);
+
+  /** Whether an unquoted boolean is meant to turn the key on or off, as in {@code chap: no}. */
+  private static boolean isSwitch(Node node, TextRule rule) {
+    return node instanceof ScalarNode scalar && scalar.isPlain() && scalar.getValue().matches(FLAG) && !LITERAL.contains(rule);
+  }
+
+  private <T> Optional<T> notASwitch(Word word, Node node, TextRule rule, Place place) {
+    boolean isCommand = rule == TextRule.READY || rule == TextRule.COMMAND;
+    problems.add(
+        problems
+            .at(node.getTag().equals(Tag.BOOL) ? ProblemCode.UNQUOTED : ProblemCode.BOOLEAN_AS_TEXT, word.at())
+            .saw("the boolean " + word.text() + " at " + place.path(), rule.noun() + ": " + rule.rule())
+            .correct(
+                (word.text().matches(FALSE) ? "leave '" + place.key() + "' out" : "write " + rule.noun())
+                    + (isCommand ? "" : "; if the name really is '" + word.text() + "', put it in quotes")));
+    return Optional.empty();
+  }
+
   private static final Set<TextRule> NUMBERS =
       EnumSet.of(
           TextRule.READY,
           TextRule.READY_TIMEOUT,
           TextRule.OPENING,
           TextRule.PORT,
-          TextRule.MODE,
+          TextRule.MODE, TextRule.NUMERIC_OWNER,
           TextRule.CLOUD_FLAVOR,
           TextRule.SIZE_OR_ZERO);
 
@@ -124,10 +150,10 @@ public final class ScalarReader {
     String text = word.get().text();
     return choice.later().contains(text)
         ? bad(ProblemCode.NOT_YET, word.get(), place, wanted, "")
-        : bad(code, word.get(), place, wanted, NearestName.question(text, choice.words()));
+        : bad(code, word.get(), place, wanted, ForeignWords.value(place.key(), text).orElseGet(() -> NearestName.question(text, choice.words())));
   }
 
-  /** A whole number in its range. */
+  /** A whole number in its range; templates often put it in quotes. */
   Optional<Word> count(Node node, Shape.Count count, Place place) {
     String wanted = "a whole number from " + count.from() + " to " + count.to();
     Optional<Word> word = scalar(node, place, wanted);
@@ -136,8 +162,7 @@ public final class ScalarReader {
     }
     String text = word.get().text();
     boolean fits =
-        node.getTag().equals(Tag.INT)
-            && text.matches("\\d{1,9}")
+        text.matches("\\d{1,9}")
             && Integer.parseInt(text) >= count.from()
             && Integer.parseInt(text) <= count.to();
     return fits ? word : bad(ProblemCode.BAD_VALUE, word.get(), place, wanted, "");

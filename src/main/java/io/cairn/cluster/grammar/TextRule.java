@@ -208,7 +208,7 @@ public enum TextRule {
       "the name of a user or group, not its number, as in postgres",
       "[A-Za-z_][A-Za-z0-9_.-]{0,31}",
       _ -> true),
-  MODE("a mode", "three octal digits, as in \"0640\"", "0?[0-7]{3}", _ -> true),
+  MODE("a mode", "three octal digits, as in \"0640\"", "(?:0o?)?[0-7]{3}", _ -> true),
   COMMAND("a command", "a command on one line", Patterns.LINE, _ -> true),
   REDFISH(
       "a Redfish resource",
@@ -259,6 +259,9 @@ public enum TextRule {
       "letters, digits, '.', '_' and '-'",
       "[A-Za-z0-9_][A-Za-z0-9._-]{0,63}",
       _ -> true),
+  // Windows proposes its initiator name
+  CHAP_USER("a user name", "letters, digits and . _ : @ -", "[A-Za-z0-9_][A-Za-z0-9._:@-]*", _ -> true),
+  NFS_CLIENT("an IP address or a network", "as in 10.1.0.7 or 10.1.0.0/24", Patterns.ADDRESS + "(?:/" + Patterns.LENGTH + ")?", ADDRESS::accepts),
   EXPORT_PATH(
       "a relative path",
       "a directory below the mount point, as in projects, of letters, digits and . _ + @ -; or . for the whole file system",
@@ -271,9 +274,8 @@ public enum TextRule {
       _ -> true),
   NFS_OPTION(
       "an export option",
-      "ro, no_root_squash, all_squash, anonuid=UID, anongid=GID or insecure; not async, with which a failover loses"
-          + " acknowledged writes",
-      "r[ow]|sync|no_subtree_check|(?:no_)?(?:root|all)_squash|(?:in)?secure|anon[ug]id=[0-9]{1,9}",
+      "ro, no_root_squash, all_squash, anonuid=UID, anongid=GID, insecure, no_wdelay or sec=sys",
+      "r[ow]|sync|sec=sys|(?:no_)?wdelay|no_subtree_check|(?:no_)?(?:root|all)_squash|(?:in)?secure|anon[ug]id=[0-9]{1,9}",
       _ -> true),
   SMB_USER(
       "a user name",
@@ -284,7 +286,7 @@ public enum TextRule {
   IQN(
       "an iSCSI name",
       "as in iqn.2026-01.com.example:host1, or eui. and 16 hexadecimal digits",
-      "iqn\\.[0-9]{4}-[0-9]{2}\\.[A-Za-z0-9][A-Za-z0-9._:-]*|eui\\.[0-9A-Fa-f]{16}",
+      "(?:iqn|IQN)\\.[0-9]{4}-[0-9]{2}\\.[A-Za-z0-9][A-Za-z0-9._:-]*|(?:eui|EUI)\\.[0-9A-Fa-f]{16}",
       _ -> true),
   WEBHOOK(
       "a webhook URL",

@@ -42,6 +42,8 @@ final class TypoSuggestions {
       case IMAGE, DISK_IMAGE, DISK_OR_INSTALLER ->
           first(rule, text.replaceFirst("[:\\s-]+", "/").toLowerCase(Locale.ROOT));
       case MOUNT -> first(rule, "/" + text);
+      case SMB_USER -> first(rule, text.toLowerCase(Locale.ROOT));
+      case EXPORT_PATH -> text.startsWith("/") ? first(rule, text.replaceFirst(".*/(?=.)", "")) : "";
       case PERCENT -> first(rule, text + "%");
       case UNIT -> first(rule, service(text));
       case BACKUP_PLACE -> text.contains("://") ? "" : first(rule, "sftp:" + text);
@@ -79,10 +81,10 @@ final class TypoSuggestions {
           MODE,
           COMMAND,
           CLOUD_USER,
-          EXPORT_PATH,
+          CHAP_USER,
+          NFS_CLIENT,
           NUMERIC_OWNER,
           NFS_OPTION,
-          SMB_USER,
           IQN,
           WEBHOOK,
           MAIL,
@@ -100,11 +102,11 @@ final class TypoSuggestions {
   }
 
   private static String service(String text) {
-    if (text.matches("ocf:.*|.*\\.(?!socket|timer|path)(?:" + OTHER_UNITS + ")")) {
+    if (text.matches("ocf:.*|.*\\.(?!socket|path)(?:" + OTHER_UNITS + ")")) {
       return "";
     }
     return text.replaceFirst("^(?:lsb|systemd|service):", "")
-            .replaceFirst("(?i)\\.(?:socket|timer|path|ser[a-z]*)?$", "")
+            .replaceFirst("(?i)\\.(?:socket|path|ser[a-z]*)?$", "")
         + ".service";
   }
 

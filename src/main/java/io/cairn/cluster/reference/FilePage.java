@@ -58,7 +58,8 @@ final class FilePage {
         the name of their layer.
       - Names are case-sensitive.
       - The file is YAML 1.2; anchors, aliases and merge keys work. A name that looks like a number needs
-        quotes. `yes`, `no`, `on` and `off` are read as `true` and `false`.
+        quotes. `yes`, `no`, `on` and `off` are read as `true` and `false`: a key that takes a name or a
+        command refuses them without quotes. A number may be in quotes. `cairn explain LAYER` shows how each value was read.
       - A list of names or options may be one string: `options: "noatime,nodev"`. In braces it needs the
         quotes, or brackets, because there a comma ends a value.
       - A command has one line of up to 4000 characters. It may be written as a folded block (`>`).

@@ -40,6 +40,8 @@ final class AdviceChecks {
     sameInterface();
     noBackup();
     unverified();
+    draft.file().fields("notify").flatMap(notify -> notify.word("webhook")).ifPresent(this::token);
+    draft.layers().values().forEach(layer -> layer.word("ready").ifPresent(this::pathAsCommand));
     draft.file().fields("backup").ifPresent(this::unpinned);
     draft.file().fields("backup").ifPresent(new BackupChecks(draft, stack, problems)::advise);
     draft
@@ -126,6 +128,23 @@ final class AdviceChecks {
                             "Anyone who impersonates the fence device gets its password, and can report a running node as off.")
                         .correct(
                             "add 'ca', or for Redfish the 'fingerprint' that this prints:\n  openssl s_client -connect HOST:443 < /dev/null | openssl x509 -noout -fingerprint -sha256")));
+  }
+
+  private void token(Value.Word url) {
+    if (url.text().matches(".*(?:hooks\\.slack\\.com/|hooks/|\\?).+")) {
+      problems.add(problems.at(ProblemCode.TOKEN_IN_URL, url.at())
+          .saw(Problems.quote(url.text()), "")
+          .because("The URL appears in plans, in the journal and on the web page.")
+          .correct("webhook: secret"));
+    }
+  }
+
+  private void pathAsCommand(Value.Word ready) {
+    if (ready.text().matches("/(?!(?:usr|s?bin|lib|opt|etc|srv|var|root|home|mnt)/|.*\\.(?:sh|py)$)\\S*")) {
+      problems.add(problems.at(ProblemCode.PATH_AS_COMMAND, ready.at())
+          .saw(Problems.quote(ready.text()) + ", which is run as a program", "")
+          .correct("for an HTTP check: http://:PORT" + ready.text()));
+    }
   }
 
   private void unpinned(Value.Fields backup) {

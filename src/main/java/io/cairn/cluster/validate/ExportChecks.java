@@ -78,6 +78,7 @@ final class ExportChecks {
         unique(
             name, layer, "directory", storage.getFirst() + "/" + ExportGrammar.path(name, layer));
         layer.words("clients").ifPresent(clients -> clients.all().forEach(this::wholeNetwork));
+        layer.words("options").ifPresent(this::consistent);
       }
       case "smb" -> {
         unique(name, layer, "share name", name.toLowerCase(Locale.ROOT));
@@ -165,5 +166,16 @@ final class ExportChecks {
                         .correct(
                             "%s for that host, or %s for its whole network"
                                 .formatted(subnet.address(), subnet.whole()))));
+  }
+
+  private void consistent(Value.Words options) {
+    Map<String, String> bySetting = new HashMap<>();
+    for (Value.Word option : options.all()) {
+      String setting = option.text().replaceAll("^no_|^in|=.*", "").replaceFirst("^ro$", "rw");
+      String other = bySetting.computeIfAbsent(setting, _ -> option.text());
+      if (!other.equals(option.text())) {
+        problems.add(problems.at(ProblemCode.EXPORT_OPTIONS, option.at()).saw("'%s' and '%s'".formatted(other, option.text()), "one of them"));
+      }
+    }
   }
 }

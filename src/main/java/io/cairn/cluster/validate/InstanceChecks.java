@@ -28,8 +28,7 @@ final class InstanceChecks {
                               "'" + name + "' to be provisioned, with 'disks' or 'flavor'",
                               "'provider', or only 'ssh' for an existing server")
                           .correct(
-                              "provider: { openstack: { cloud: shop, image: debian-13, flavor:"
-                                  + " m1.medium } }"));
+node.omits("ssh") ? "provider: { openstack: { cloud: shop, image: debian-13, flavor: m1.medium } }" : "leave these keys out, and name the server's disks in the 'over' of a layer"));
                 }
               });
     }

@@ -24,6 +24,9 @@ public final class Problems {
   private static final Pattern PASSWORD =
       Pattern.compile("(https?://[^\\s/:]{1,200}:)(\\S{1,200})(?=@)");
 
+  private static final Pattern SECRET =
+      Pattern.compile("(\\bpassw(?:or)?d: +|hooks\\.slack\\.com/|https?://\\S{1,200}?(?:hooks/|[?&]\\w*(?:token|key|auth|sig)=))(\"[^\"\\r\\n]*\"|'[^'\\r\\n]*'|[^\\s,}\"']+)");
+
   private final String file;
   private final List<String> lines;
   private final List<Problem> found = new ArrayList<>();
@@ -53,9 +56,13 @@ public final class Problems {
     return "'" + shown.replace("\n", "\\n") + "'";
   }
 
-  /** The text with a URL's password masked: messages end up in logs and tickets. */
+  /** The text with passwords and tokens masked: messages end up in logs and tickets. */
   public static String masked(String text) {
-    return PASSWORD
+    return mask(SECRET, mask(PASSWORD, text));
+  }
+
+  private static String mask(Pattern pattern, String text) {
+    return pattern
         .matcher(text)
         .replaceAll(
             found ->

@@ -1,0 +1,53 @@
+package io.cairn.cluster.grammar;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+/** Corrections for keys and values that other tools have, and for the documented limits. */
+final class ForeignWords {
+  private static final String NO_ENCRYPTION =
+      "Disk encryption is not supported: there is no layer for it, and Cairn unlocks no device at boot.";
+
+  private ForeignWords() {}
+
+  /** The correction for an unknown value of that key. */
+  static Optional<String> value(String key, String text) {
+    String word = text.toLowerCase(Locale.ROOT);
+    return Optional.of(
+            switch (key + " " + word) {
+              case "type luks", "type luks2", "type crypt", "type dm-crypt" -> NO_ENCRYPTION;
+              case "failover auto", "failover pacemaker", "failover true", "failover yes", "failover on" -> "automatic";
+              case "failover none", "failover false", "failover no", "failover off" -> "manual";
+              case "fence sbd", "fence softdog" -> "watchdog";
+              // Linux, Documentation/networking/bonding.rst
+              case "mode lacp", "mode 4" -> "802.3ad";
+              case "mode 1" -> "active-backup";
+              default ->
+                  key.equals("mode") && word.matches("balance-.*|broadcast|[02356]")
+                      ? "For another bond mode, create the bond yourself, and name it in 'interface'."
+                      : "";
+            })
+        .filter(correction -> !correction.isEmpty());
+  }
+
+  /** The correction for an unknown key, in a mapping that takes the known keys. */
+  static Optional<String> key(String name, List<String> known) {
+    return Optional.of(
+            switch (name) {
+              case "luks", "encrypt", "encrypted", "encryption" -> NO_ENCRYPTION;
+              case "tpm" -> "A TPM is not supported.";
+              case "password", "passwd" ->
+                  "Leave the password out: the cluster file has no secrets. 'cairn apply' asks for those of fence devices and exports.";
+              case String _ when known.contains("members") && name.matches("(?:bond[-_])?slaves|interfaces|ports") -> "members";
+              case String _ when known.contains("members") && name.matches("miimon|primary|lacp.rate|xmit.*|(?:up|down)delay") ->
+                  "For further bond options, create the bond yourself, and name it in 'interface'.";
+              case String _ when known.contains("from") && name.matches("src|source|file") -> "from";
+              case String _ when known.contains("users") && name.matches("realm|domain|workgroup") ->
+                  "Active Directory is not supported. List the share's own users in 'users'.";
+              case String _ when known.contains("mount") && name.equals("existing") ->
+                  "An existing file system cannot be declared. Copy its data to new layers; for a running DRBD pair: cairn adopt";
+              default -> "";
+            })
+        .filter(correction -> !correction.isEmpty());
+  }
+}
