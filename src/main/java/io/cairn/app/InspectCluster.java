@@ -92,17 +92,19 @@ public record InspectCluster(Invocation invocation, SelectedNames names) {
 
   /** The explanation of a layer, from the file alone. */
   public Explanation explainDeclared(String name) {
-    Cluster declared = invocation.source().parse().cluster();
+    ClusterFile file = invocation.source().parse();
+    Cluster declared = file.cluster();
     Layer layer = NameLookup.layer(declared, name);
-    return Explanation.of(declared, layer, purpose(layer), AllEngines.build());
+    return Explanation.of(declared, layer, purpose(layer), AllEngines.build()).withValues(file.values().of(layer.name()));
   }
 
   /** The explanation of a layer, with its state on the nodes. */
   public Explanation explainLive(String name) {
-    try (Session session = invocation.reading()) {
+    ClusterFile file = invocation.parse();
+    try (Session session = invocation.reading(file)) {
       Layer layer = session.layer(name);
       LiveState seen = LiveState.of(session.connection().quickSurvey(), Selection.ALL);
-      return Explanation.of(seen, layer, purpose(layer), AllEngines.build());
+      return Explanation.of(seen, layer, purpose(layer), AllEngines.build()).withValues(file.values().of(layer.name()));
     }
   }
 

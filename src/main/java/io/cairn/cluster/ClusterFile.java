@@ -29,7 +29,7 @@ import java.util.Optional;
  * @param positions the source position of every key
  * @param warnings its warnings, in source order
  */
-public record ClusterFile(Cluster cluster, Positions positions, List<Problem> warnings) {
+public record ClusterFile(Cluster cluster, Positions positions, ReadValues values, List<Problem> warnings) {
   public ClusterFile {
     warnings = List.copyOf(warnings);
   }
@@ -95,6 +95,7 @@ public record ClusterFile(Cluster cluster, Positions positions, List<Problem> wa
                 .build()
                 .withNodes(node -> withNics(fenced(node, made), made)),
             Positions.of(draft.get().file(), problems),
+ new ReadValues(form.orElseThrow()),
             problems.all()));
   }
 }

@@ -30,9 +30,10 @@ import java.util.Set;
  * @param purpose the description of its type
  * @param engines the engines that know the layer
  * @param live the live state; without it, the declared state is shown
+ * @param values the keys of the layer, as they were read from the cluster file
  */
 public record Explanation(
-    Cluster cluster, Layer layer, Purpose purpose, Engines engines, Optional<LiveState> live) {
+    Cluster cluster, Layer layer, Purpose purpose, Engines engines, Optional<LiveState> live, Map<String, String> values) {
   /**
    * The description of a layer type.
    *
@@ -48,12 +49,16 @@ public record Explanation(
 
   /** The explanation of the declared state. */
   public static Explanation of(Cluster cluster, Layer layer, Purpose purpose, Engines engines) {
-    return new Explanation(cluster, layer, purpose, engines, Optional.empty());
+    return new Explanation(cluster, layer, purpose, engines, Optional.empty(), Map.of());
   }
 
   /** The explanation of the live state. */
   public static Explanation of(LiveState live, Layer layer, Purpose purpose, Engines engines) {
-    return new Explanation(live.status().cluster(), layer, purpose, engines, Optional.of(live));
+    return new Explanation(live.status().cluster(), layer, purpose, engines, Optional.of(live), Map.of());
+  }
+
+  public Explanation withValues(Map<String, String> read) {
+    return new Explanation(cluster, layer, purpose, engines, live, read);
   }
 
   Stacks stacks(Glyphs glyphs) {

@@ -27,6 +27,9 @@ public final class ExplanationJson {
     json.put("title", told.purpose().title());
     json.put("about", String.join(" ", Prose.wrap(told.purpose().about(), Integer.MAX_VALUE)));
     json.set("nodes", Json.array(told.nodes(), node -> node(told, node)));
+    if (!told.values().isEmpty()) {
+      told.values().forEach(json.putObject("values")::put);
+    }
     json.set("below", names(below(told)));
     json.set(
         "above",

@@ -60,6 +60,10 @@ public final class ExplanationText {
             + ")");
     lines.add("");
     wrap(told.purpose().about());
+    if (!told.values().isEmpty()) {
+      head("As read from the cluster file");
+      told.values().forEach((key, value) -> bullet(key + ": " + value));
+    }
     head("Position in the stack");
     stack();
     head(told.live().isPresent() ? "Current state" : "Active and standby nodes");
