@@ -132,9 +132,9 @@ public record InspectCluster(Invocation invocation, SelectedNames names) {
     try (Session session = invocation.reading()) {
       Observed observed = session.connection().survey().observed();
       Files.createDirectories(directory);
-      for (var survey : observed.nodes().entrySet()) {
+      for (var survey : Recording.toShare(observed.nodes()).entrySet()) {
         Files.writeString(
-            directory.resolve(survey.getKey() + ".txt"), Recording.text(survey.getValue()));
+            directory.resolve(survey.getKey() + ".txt"), survey.getValue());
       }
     } catch (IOException e) {
       throw new UserException("the survey cannot be written to " + directory + ": " + e, e);

@@ -1,5 +1,11 @@
 package io.cairn.survey;
 
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import io.cairn.graph.NodeName;
+import java.util.regex.Pattern;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Observed.NodeSurvey;
 import io.cairn.shell.Reply;
@@ -22,7 +28,25 @@ import java.util.TreeMap;
 public final class Recording {
   private final List<String> lines = new ArrayList<>();
 
+  /** The probes that print digests of configuration files, which may hold only a password. */
+  private static final Pattern WITH_SECRETS = Pattern.compile("(?ms)^= (?:service|service-files|lxc:contents):.*?(?=^[=?] |\\z)");
+
+  private static final Pattern DIGEST = Pattern.compile("\\b[0-9a-f]{64}\\b");
+
   private Recording() {}
+
+  /** The recordings for a bug report. Such digests are numbered: they show differences, but allow no guessing. */
+  public static Map<NodeName, String> toShare(Map<NodeName, NodeSurvey> surveys) {
+    Map<String, String> numbers = new HashMap<>();
+    Map<NodeName, String> texts = new LinkedHashMap<>();
+    surveys.forEach((node, survey) -> texts.put(node, withoutDigests(text(survey), numbers)));
+    return texts;
+  }
+
+  static String withoutDigests(String text, Map<String, String> numbers) {
+    return WITH_SECRETS.matcher(text).replaceAll(probe -> Matcher.quoteReplacement(
+        DIGEST.matcher(probe.group()).replaceAll(digest -> numbers.computeIfAbsent(digest.group(), _ -> "%064d".formatted(numbers.size())))));
+  }
 
   /** The recording as text, with the probes sorted by name. */
   public static String text(NodeSurvey survey) {

@@ -18,7 +18,7 @@ public record ExportPasswords(Session session) {
   /** A lab is reachable only from its own host. The length suits CHAP on Windows, too. */
   private static final String OF_LAB = "cairn-lab-secret";
 
-  /** Asks for each secret that no node had at that survey, once the servers are configured. */
+  /** Asks for each secret that no node had at that survey, once the servers are configured. Only on a terminal: piped input, such as that of yes(1), was not meant as a password. */
   public void askForMissing(Context before, Selection applied) {
     for (ExportLogin login : ExportLogin.withoutSecret(before)) {
       if (!applied.isAll()) {
@@ -26,7 +26,7 @@ public record ExportPasswords(Session session) {
       } else if (session.invocation().isLab()) {
         give(login, OF_LAB + "\n");
         session.say("In the lab, the " + login.words() + " is " + OF_LAB + ".");
-      } else if (!ask(login)) {
+      } else if (!isInteractive() || !ask(login)) {
         session.say("The " + login.words() + " is not set: " + login.command());
       }
     }
@@ -34,16 +34,20 @@ public record ExportPasswords(Session session) {
 
   /** Asks for the secret, and stores it on the nodes; false if none was given. */
   public boolean ask(ExportLogin login) {
-    Optional<String> line =
-        session
-            .invocation()
-            .frontend()
-            .secrets()
-            .ask("New " + login.words() + ": ")
-            .filter(typed -> typed.length > 0)
-            .map(typed -> new Password(typed).asInput());
+    Optional<String> line = read("New " + login.words() + ": ");
+    if (line.isPresent() && isInteractive() && !line.equals(read("Repeat it: "))) {
+      throw new UserException("the two entries differ, and neither was stored. To try again: " + login.command());
+    }
     line.ifPresent(secret -> give(login, secret));
     return line.isPresent();
+  }
+
+  private Optional<String> read(String question) {
+    return session.invocation().frontend().secrets().ask(question).filter(typed -> typed.length > 0).map(typed -> new Password(typed).asInput());
+  }
+
+  private boolean isInteractive() {
+    return session.invocation().frontend().approver().isInteractive();
   }
 
   private void give(ExportLogin login, String secret) {

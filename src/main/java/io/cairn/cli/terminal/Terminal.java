@@ -1,5 +1,7 @@
 package io.cairn.cli.terminal;
 
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import io.cairn.app.port.UserException;
 import io.cairn.view.terminal.Glyphs;
 import io.cairn.view.terminal.Screen;
@@ -38,18 +40,16 @@ public final class Terminal {
 
   /** Whether the stream is a terminal that supports control sequences. */
   public static boolean isScreen(Output output) {
-    return isTerminal(output) && !"dumb".equals(System.getenv("TERM"));
+    return isTerminal(output.descriptor) && !"dumb".equals(System.getenv("TERM"));
   }
 
   /**
    * Runs test(1): Java reports only on standard input and output together, and not on standard
    * error.
    */
-  private static boolean isTerminal(Output output) {
+  private static boolean isTerminal(int descriptor) {
     try {
-      return new ProcessBuilder("sh", "-c", "test -t " + output.descriptor)
-              .redirectOutput(ProcessBuilder.Redirect.INHERIT)
-              .redirectError(ProcessBuilder.Redirect.INHERIT)
+      return new ProcessBuilder("sh", "-c", "test -t " + descriptor).inheritIO()
               .start()
               .waitFor()
           == 0;
@@ -165,17 +165,21 @@ public final class Terminal {
       IFS= read -r line && printf '%s' "$line"
       """;
 
-  /** Prompts for a password, or reads the first line of standard input if it is not a terminal. */
+  /** Prompts for a password, or reads the next line of standard input if that is not a terminal. */
   static Optional<byte[]> secretOrInput(String question) {
-    if (isInteractive()) {
-      return secret(question);
-    }
+    return isTerminal(0) ? secret(question) : nextLine(System.in);
+  }
+
+  /** Reads no further than the line, since the next one may answer another question. */
+  static Optional<byte[]> nextLine(InputStream in) {
     try {
-      String line =
-          new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
-      return Optional.ofNullable(line)
-          .filter(text -> !text.isEmpty())
-          .map(text -> text.getBytes(StandardCharsets.UTF_8));
+      ByteArrayOutputStream line = new ByteArrayOutputStream();
+      for (int next = in.read(); next >= 0 && next != '\n'; next = in.read()) {
+        if (next != '\r') {
+          line.write(next);
+        }
+      }
+      return Optional.of(line.toByteArray()).filter(bytes -> bytes.length > 0);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
