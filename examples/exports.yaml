@@ -19,7 +19,7 @@ layers:
   home:  { type: nfs, over: [data, ip], clients: [10.1.0.0/24] }
 
   lv2:   { type: lv, over: store, size: 128M }
-  files: { type: ext4, over: lv2, mount: /srv/files }
+  files: { type: ext4, over: lv2, mount: /srv/files, options: [sync] }
   docs:  { type: smb, over: [files, ip], users: [accounting] }
 
   disk:  { type: lv, over: store, size: 128M }

@@ -1,5 +1,6 @@
 package io.cairn.app;
 
+import io.cairn.engine.export.LostWrites;
 import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
@@ -104,6 +105,7 @@ public record FailOver(
     takeover.grounds().forEach(ground -> session.say("  - " + ground));
     session.say(recoveryPoint(takeover));
     protocolLoss(takeover).ifPresent(session::say);
+    LostWrites.initiatorWarning(takeover.base(), session.cluster()).ifPresent(session::say);
     DrbdGroup group = session.cluster().groupOf(takeover.base());
     if (group.hasSeveral()) {
       session.say(

@@ -1,5 +1,6 @@
 package io.cairn.app;
 
+import io.cairn.engine.export.LostWrites;
 import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.Approval;
@@ -57,6 +58,7 @@ public record ResolveSplitBrain(
         SplitBrain split = splits.get(each);
         session.say(prefix + (split == null ? mayBeMixed(survivor) : loss(split, survivor)));
       }
+      LostWrites.initiatorWarning(resource, session.cluster()).ifPresent(session::say);
       Plan plan = Recovery.resolve(context, splits, survivor);
       for (Layer.Drbd each : toName) {
         new Approval.Named(each.name().text(), invocation.yes(), destroy)

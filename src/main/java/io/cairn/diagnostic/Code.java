@@ -126,6 +126,9 @@ public enum Code implements MessageCode {
   EXPORT_NO_SECRET("EXPORT-02", "Password is not set"),
   EXPORT_SECRET_DIFFERS("EXPORT-03", "Password differs between the nodes"),
   EXPORT_SHARED_FILE_SYSTEM("EXPORT-04", "NFS clients can reach other data on the file system"),
+  EXPORT_SWAPS_DISK("EXPORT-05", "The disk of a logged-in initiator would change"),
+  EXPORT_ASYNCHRONOUS("EXPORT-06", "A failover can hand older data to running clients"),
+  EXPORT_UNSYNCED_COPIES("EXPORT-07", "A failover can undo copies and renames on an SMB share"),
 
   FS_DISK_NOT_FOUND("FS-01", "Disk not found"),
   FS_NOT_BLANK("FS-02", "Device is not blank"),

@@ -117,7 +117,7 @@ public final class ScalarReader {
           TextRule.READY_TIMEOUT,
           TextRule.OPENING,
           TextRule.PORT,
-          TextRule.MODE, TextRule.NUMERIC_OWNER,
+          TextRule.MODE, TextRule.FSID, TextRule.NUMERIC_OWNER,
           TextRule.CLOUD_FLAVOR,
           TextRule.SIZE_OR_ZERO);
 

@@ -81,7 +81,7 @@ final class TypoSuggestions {
           MODE,
           COMMAND,
           CLOUD_USER,
-          CHAP_USER,
+          CHAP_USER, FSID, SERIAL,
           NFS_CLIENT,
           NUMERIC_OWNER,
           NFS_OPTION,

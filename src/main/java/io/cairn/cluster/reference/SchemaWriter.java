@@ -167,7 +167,7 @@ public final class SchemaWriter {
       case READY, READY_TIMEOUT, OPENING, PORT -> Map.of("anyOf", List.of(port, text));
       case MODE ->
           Map.of("anyOf", List.of(ordered("type", "integer", "minimum", 0, "maximum", 777), text));
-      case CLOUD_FLAVOR, NUMERIC_OWNER -> Map.of("anyOf", List.of(ordered("type", "integer", "minimum", 0), text));
+      case CLOUD_FLAVOR, NUMERIC_OWNER, FSID -> Map.of("anyOf", List.of(ordered("type", "integer", "minimum", 0), text));
       case SIZE_OR_ZERO -> Map.of("anyOf", List.of(Map.of("const", 0), text));
       default -> text;
     };

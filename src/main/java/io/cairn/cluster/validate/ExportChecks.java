@@ -1,5 +1,6 @@
 package io.cairn.cluster.validate;
 
+import io.cairn.graph.Share;
 import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.DraftStack;
 import io.cairn.cluster.grammar.ExportGrammar;
@@ -73,6 +74,7 @@ final class ExportChecks {
       oneServer(name, layer, protocol);
       noService(layer, protocol);
     }
+    uniqueIdentity(name, layer, protocol);
     switch (protocol) {
       case "nfs" -> {
         unique(
@@ -176,6 +178,21 @@ final class ExportChecks {
       if (!other.equals(option.text())) {
         problems.add(problems.at(ProblemCode.EXPORT_OPTIONS, option.at()).saw("'%s' and '%s'".formatted(other, option.text()), "one of them"));
       }
+    }
+  }
+
+  /**
+   * Clients would take two exports for one. Only hexadecimal digits count: in a UUID (exports(5)),
+   * and the first 25 for a WWN (Linux, target_core_spc.c, spc_gen_naa_6h_vendor_specific).
+   */
+  private void uniqueIdentity(String name, Value.Fields layer, String protocol) {
+    String cluster = draft.file().word("cluster").map(Value.Word::text).orElse("");
+    String digits = layer.word("fsid").or(() -> layer.word("serial")).map(Value.Word::text)
+        .orElseGet(() -> Share.defaultIdentity(cluster, name)).toLowerCase(Locale.ROOT).replaceAll("[^0-9a-f]", "");
+    if (protocol.equals("nfs")) {
+      unique(name, layer, "fsid", digits);
+    } else if (protocol.equals("iscsi")) {
+      unique(name, layer, "WWN (the hexadecimal digits of 'serial')", (digits + "0".repeat(25)).substring(0, 25));
     }
   }
 }

@@ -1,5 +1,7 @@
 package io.cairn.engine.export;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Command;
@@ -61,6 +63,8 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
     if (changed.isEmpty() && !seen.isEnabled() && (seen.isOurs() || !seen.isActive())) {
       return Optional.empty();
     }
+    List<IdentityChange> changes = IdentityChange.on(node, server, context);
+    String why = Stream.concat(Stream.of("its files are not as declared"), changes.stream().map(IdentityChange::words)).collect(Collectors.joining("; "));
     boolean isNew = facts.file(server.script()).isMissing();
     Step.Builder step =
         Step.layer(server.first().name(), "configure", node)
@@ -68,7 +72,8 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
                 "Configure " + server.words(),
                 changed.isEmpty()
                     ? "it starts independently of its data"
-                    : "its files are not as declared")
+                    : why)
+.effect(changes.isEmpty() ? Effect.SAFE : Effect.DISRUPTIVE)
             .mark(isNew ? PlanSymbol.CREATE : PlanSymbol.CHANGE)
             .needs(Condition.node("packages", node))
             .provides(configured());
@@ -78,12 +83,17 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
               "the node has no exports of its own",
               "! { %s\n} | grep .".formatted(server.protocol().foreignExports())));
     }
+    changes.forEach(change -> change.formerLayer().map(this::hasNoSession).ifPresent(step::guard));
     step.runs(stopUnlessOurs());
     writes(step, changed);
     for (Layer.Export export : server.exports()) {
       step.needs(context.belowReady(export, node)).provides(Condition.ready(export.name(), node));
     }
     return Optional.of(step.build());
+  }
+
+  private Guard hasNoSession(LayerName target) {
+    return Guard.that("no initiator is logged in to " + target, "! %s | grep -F 'session %s '".formatted(server.run("sessions"), target));
   }
 
   private void writes(Step.Builder step, List<ManagedFile> files) {

@@ -107,10 +107,8 @@ record ExportServer(List<Layer.Export> exports, Cluster cluster) {
     return ((Layer.FileSystem) storage(export)).mount();
   }
 
-  /** An identifier of the export that is the same on all nodes, and in a rebuilt cluster. */
-  String uuid(Layer.Export export) {
-    return Sha256.hex(cluster.name() + "/" + export.name())
-        .replaceFirst("(.{8})(.{4})(.{4})(.{4})(.{12}).*", "$1-$2-$3-$4-$5");
+  String identity(Layer.Export export) {
+    return export.share().identity().orElseGet(() -> Share.defaultIdentity(cluster.name().text(), export.name().text()));
   }
 
   /** The logins of all exports; a user of several SMB shares has one password. */

@@ -1,5 +1,6 @@
 package io.cairn.engine.export;
 
+import java.util.stream.Stream;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
@@ -79,7 +80,12 @@ record ExportStates(ExportServer server, Context context) {
 
   /** The findings that a plan does not repair. */
   List<Finding> findings() {
-    return server.nodes().stream().flatMap(node -> foreign(node).stream()).toList();
+    return server.nodes().stream().flatMap(node -> Stream.concat(foreign(node).stream(), swaps(node))).toList();
+  }
+
+  private Stream<Finding> swaps(NodeName node) {
+    return IdentityChange.on(node, server, context).stream()
+        .flatMap(change -> context.facts(node).flatMap(facts -> change.refusal(node, ExportFacts.of(server, facts))).stream());
   }
 
   private Optional<Finding> foreign(NodeName node) {

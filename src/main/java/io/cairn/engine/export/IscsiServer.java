@@ -29,7 +29,7 @@ record IscsiServer(ExportServer server) implements Protocol {
 
   /**
    * The node must not assemble an array, activate a volume group or scan a Btrfs that an initiator
-   * has put into its LUN. Their rules follow this one, and all test the signature that blkid found.
+   * has put into its LUN, nor do so in a snapshot. Their rules follow this one, and all test the signature that blkid found.
    */
   private String rule(Layer.Export export) {
     Layer volume = server.storage(export);
@@ -39,7 +39,7 @@ record IscsiServer(ExportServer server) implements Protocol {
             .findFirst()
             .orElseThrow();
     return """
-        SUBSYSTEM=="block", ENV{DM_VG_NAME}=="%s", ENV{DM_LV_NAME}=="%s", ENV{ID_FS_TYPE}=""
+        SUBSYSTEM=="block", ENV{DM_VG_NAME}=="%1$s", ENV{DM_LV_NAME}=="%2$s|%2$s.*|cairn-backup-*", ENV{ID_FS_TYPE}=""
         """
         .formatted(group.name(), volume.name());
   }
@@ -76,7 +76,7 @@ record IscsiServer(ExportServer server) implements Protocol {
                 export.name().text(),
                 context.device(server.storage(export), node).text(),
                 location(export),
-                server.uuid(export),
+                server.identity(export),
                 share(export).chap().orElse("")));
     // LIO compares in lower case (iscsi_target_nego.c, iscsi_initiatorname_tolower)
     share(export).initiators().forEach(name -> arguments.add(name.toLowerCase(Locale.ROOT)));

@@ -1,5 +1,7 @@
 package io.cairn.engine.export;
 
+import java.util.stream.Stream;
+import io.cairn.graph.net.Subnet;
 import io.cairn.engine.Context;
 import io.cairn.engine.Requirements;
 import io.cairn.engine.step.ManagedFile;
@@ -13,7 +15,7 @@ import java.util.stream.Collectors;
 
 /** The kernel's NFS server, run by the distribution's units. */
 record NfsServer(ExportServer server) implements Protocol {
-  private static final String EXPORTS = "/etc/exports.d/cairn.exports";
+  static final String EXPORTS = "/etc/exports.d/cairn.exports";
 
   // Linux clients renew at two thirds of the lease, give up a silent connection after one lease,
   // and pause at most half a lease between attempts (fs/nfs/nfs4renewd.c, nfs4_set_lease_period).
@@ -50,11 +52,20 @@ record NfsServer(ExportServer server) implements Protocol {
   /** With a fixed fsid, file handles do not depend on a device number (exports(5)). */
   private String line(Layer.Export export) {
     List<String> options =
-        new ArrayList<>(List.of("rw", "sync", "no_subtree_check", "fsid=" + server.uuid(export)));
+        new ArrayList<>(List.of("rw", "sync", "no_subtree_check", "fsid=" + server.identity(export)));
     options.addAll(share(export).options());
     return share(export).clients().stream()
+        .flatMap(NfsServer::networks)
         .map(client -> " " + client + "(" + String.join(",", options) + ")")
         .collect(Collectors.joining("", path(export), "\n"));
+  }
+
+  /** With the prefix length 0, mountd admits nobody (nfs-utils 2.8.3, support/export/client.c, init_netmask4). */
+  private static Stream<String> networks(Subnet client) {
+    if (client.prefix() > 0) {
+      return Stream.of(client.toString());
+    }
+    return client.address().isIpv4() ? Stream.of("0.0.0.0/1", "128.0.0.0/1") : Stream.of("::/1", "8000::/1");
   }
 
   // The package's unit exports before it starts the threads, and stops them before it unexports.

@@ -29,10 +29,18 @@ needs_restart() {
   [ "$state" != "$(cat "$applied.state" 2> /dev/null)" ]
 }
 
+# At each start nfsdcld writes a new table (nfs-utils, utils/nfsdcld/sqlite.c, sqlite_grace_start). On a full file system that
+# would fail, and with it every reclaim. So each start on a full one gives up a part of a reserve.
+adjust_reserve() {
+  free=$(($(stat --file-system --format='%a * %S' -- "$state") >> 20))
+  if [ $free -ge 32 ]; then fallocate --length 8M -- "$state/reserve"
+  elif [ $free -lt 1 ]; then truncate --no-create --size=-1M -- "$state/reserve" && sync --file-system -- "$state"; fi
+}
 track_clients() {
   state=''
   each_export find_state
   each_export make_state
+  adjust_reserve || :
   mkdir --parents -- "${applied%/*}"
   echo "$state" > "$applied.state"
   exec nfsdcld --foreground --storagedir "$state"

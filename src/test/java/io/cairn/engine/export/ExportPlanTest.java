@@ -1,5 +1,8 @@
 package io.cairn.engine.export;
 
+import io.cairn.graph.Cluster;
+import io.cairn.engine.step.Effect;
+import io.cairn.graph.Layer;
 import static io.cairn.engine.export.FileServer.DOCS;
 import static io.cairn.engine.export.FileServer.HOME;
 import static io.cairn.engine.export.FileServer.LUN;
@@ -155,7 +158,7 @@ final class ExportPlanTest {
   void nfsBesideOtherClientsDataGetsANote() {
     assertThat(new ExportEngine().check(FileServer.of(HOME + DOCS).stack().context().cluster()))
         .extracting(Finding::code)
-        .containsExactly("EXPORT-04");
+        .containsExactly("EXPORT-04", "EXPORT-07");
     assertThat(new ExportEngine().check(FileServer.of(HOME + LUN).stack().context().cluster()))
         .isEmpty();
   }
@@ -173,5 +176,48 @@ final class ExportPlanTest {
                                 .healthCheck(layer, new NodeName("n1"), stack.context().cluster())
                                 .stream()))
         .hasSize(1);
+  }
+
+  @Test
+  void anotherVolumeIsRefusedUnderASessionAndDisruptiveOtherwise() {
+    String other = "other: { type: lv, over: store, size: 1G }\n";
+    FileServer server = FileServer.of(other + LUN.replace("disk", "other")).running(LUN);
+
+    assertThat(new ExportEngine().check(server.stack().context())).isEmpty();
+    assertThat(server.plan().getFirst().effect()).isEqualTo(Effect.DISRUPTIVE);
+    server.replies("n1", "unit active", "ours yes", "session lun0 iqn.a");
+    assertThat(new ExportEngine().check(server.stack().context())).extracting(Finding::code).containsExactly("EXPORT-05");
+  }
+
+  @Test
+  void aRenamedVolumeIsTheSameDisk() {
+    String before = "a-1: { type: lv, over: store, size: 1G }\n" + LUN.replace("disk", "a-1");
+    String after = before.replace("a-1", "b-22").replace("1G", "1G, was: a-1");
+
+    assertThat(FileServer.of(after).running(before).plan()).extracting(Step::effect).containsOnly(Effect.SAFE);
+  }
+
+  @Test
+  void aRenamedExportIsDisruptiveUnlessItKeepsItsFsid() {
+    String renamed = HOME.replace("home: {", "homes: { path: home,");
+    Step step = FileServer.of(renamed).running(HOME).plan().getFirst();
+    String kept = renamed.replace("{", step.why().replaceFirst(".*'(fsid: .*)'", "{ $1,"));
+
+    assertThat(step.effect()).isEqualTo(Effect.DISRUPTIVE);
+    assertThat(FileServer.of(kept).running(HOME).plan()).extracting(Step::effect).containsOnly(Effect.SAFE);
+  }
+
+  @Test
+  void protocolAGetsAWarningAndAFailoverNamesTheInitiators() {
+    Stack stack = Stack.of("""
+        r0: { type: drbd, over: /dev/vdb, nodes: [n1, n2], prefer: n1, protocol: A }
+        store: { type: vg, over: r0 }
+        disk: { type: lv, over: store, size: 1G }
+        ip: { type: vip, over: r0, network: lan, address: 10.1.0.30/24 }
+        """ + LUN);
+    Cluster cluster = stack.context().cluster();
+
+    assertThat(new ExportEngine().check(cluster)).extracting(Finding::code).containsExactly("EXPORT-06");
+    assertThat(LostWrites.initiatorWarning((Layer.Drbd) stack.layer("r0"), cluster).orElseThrow()).contains("iqn.2026-01.com.example:a");
   }
 }
