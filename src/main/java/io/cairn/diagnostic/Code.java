@@ -34,6 +34,7 @@ public enum Code implements MessageCode {
   ADOPT_CHANGES_LAYERS("ADOPT-24", "Cluster file asks for more than the hand-over"),
   ADOPT_PENDING("ADOPT-25", "Hand-over is not finished"),
   ADOPT_ENDS_FAILOVER("ADOPT-26", "Hand-over ends automatic failover"),
+  ADOPT_NOT_HANDED_OVER("ADOPT-27", "The layers are not Cairn's yet"),
 
   BACKUP_FAILED("BACKUP-01", "Last backup failed"),
   BACKUP_OVERDUE("BACKUP-02", "Backup overdue"),
@@ -184,6 +185,7 @@ public enum Code implements MessageCode {
   HA_WITNESS_UNCONFIRMED("HA-24", "The connection to the witness is not confirmed yet"),
   HA_NO_FAILOVER("HA-25", "Pacemaker would not fail over"),
   HA_PINNED("HA-26", "A manual move or ban has left a constraint"),
+  HA_FOREIGN_CLUSTER("HA-27", "The node is in another Corosync or Pacemaker cluster"),
 
   KVM_RUNS_TWICE("KVM-01", "Virtual machine runs on two nodes"),
   KVM_DISK_NOT_BLANK("KVM-02", "Disk of a virtual machine contains other data"),

@@ -1,5 +1,6 @@
 package io.cairn.engine;
 
+import io.cairn.diagnostic.Finding;
 import io.cairn.engine.fact.AdminState;
 import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.fact.NodeFacts;
@@ -71,6 +72,11 @@ public final class Context {
   /** The hand-over of a hand-built cluster, if one has yet to be finished. */
   public Optional<HandOver> pendingHandOver() {
     return engines.implementing(HandOver.class).filter(it -> it.isPending(this)).findFirst();
+  }
+
+  /** The reason why these steps may not run: a pending hand-over, or a stopped or paused layer. */
+  public Optional<Finding> obstacle(List<Step> steps) {
+    return pendingHandOver().flatMap(it -> it.obstacle(steps)).or(() -> new AdminStates(this).obstacle(steps));
   }
 
   /** The declared cluster. */

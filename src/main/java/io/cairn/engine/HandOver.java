@@ -1,5 +1,6 @@
 package io.cairn.engine;
 
+import java.util.Optional;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.step.Step;
 import java.util.List;
@@ -14,6 +15,9 @@ public interface HandOver extends Engine {
 
   /** The errors about steps of the other engines that must not be part of a hand-over. */
   List<Finding> objections(List<Step> steps, Context context);
+
+  /** The error for steps that are not those of the hand-over, while that is pending. */
+  Optional<Finding> obstacle(List<Step> steps);
 
   /** The other engines' steps, ordered among those of the hand-over. */
   List<Step> around(List<Step> steps, Context context);

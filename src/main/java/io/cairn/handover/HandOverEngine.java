@@ -1,5 +1,6 @@
 package io.cairn.handover;
 
+import java.util.Optional;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
@@ -58,6 +59,15 @@ public final class HandOverEngine implements HandOver {
   @Override
   public List<Finding> objections(List<Step> steps, Context context) {
     return new HandOverRules(context).objections(steps);
+  }
+
+  @Override
+  public Optional<Finding> obstacle(List<Step> steps) {
+    return steps.isEmpty() || steps.stream().anyMatch(HandOverPlanner::isOwn) ? Optional.empty() : Optional.of(
+        Finding.error(Code.ADOPT_NOT_HANDED_OVER)
+            .at(Location.of("hand-over"))
+            .saw("the hand-over has not ended", "")
+            .because("This command could stop a service that Cairn cannot start again.", "End the hand-over first: cairn apply"));
   }
 
   @Override

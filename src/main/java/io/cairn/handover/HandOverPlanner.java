@@ -1,5 +1,6 @@
 package io.cairn.handover;
 
+import java.util.stream.Collectors;
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.step.Command;
@@ -23,6 +24,7 @@ import java.util.Set;
  * fence-peer handler and the layers have their units; then it makes way for Cairn's.
  */
 record HandOverPlanner(Context context) {
+  private static final Condition INSTALLED = new Condition("packages installed for the hand-over");
   private static final Condition CONVERTED = new Condition("layers converted");
   private static final Condition STARTED = new Condition("units started");
   private static final Condition STOPPED = new Condition("former Pacemaker stopped");
@@ -32,8 +34,9 @@ record HandOverPlanner(Context context) {
   List<Step> around(List<Step> others) {
     List<FormerNode> nodes = FormerNode.all(context);
     List<Step> steps = new ArrayList<>();
-    nodes.forEach(node -> steps.addAll(new Preparation(context, node).steps()));
-    others.forEach(step -> steps.add(ordered(step)));
+    nodes.stream().flatMap(node -> new Preparation(context, node).steps().stream()).forEach(step -> steps.add(step.also(Set.of(INSTALLED), Set.of(APPLIED))));
+    Set<Step> first = installation(others);
+    others.forEach(step -> steps.add(first.contains(step) ? step.also(Set.of(), Set.of(INSTALLED, APPLIED)) : ordered(step)));
     for (Layer.Drbd resource : DeclaredResources.all(context.cluster())) {
       context.activeOn(resource).forEach(node -> steps.add(startUnits(resource, node)));
     }
@@ -41,6 +44,21 @@ record HandOverPlanner(Context context) {
     nodes.stream().filter(node -> node.cib().isPresent()).forEach(it -> steps.add(retire(it)));
     nodes.forEach(node -> steps.add(finish(node)));
     return steps;
+  }
+
+  static boolean isOwn(Step step) {
+    return step.provides().contains(APPLIED) || step.needs().contains(APPLIED);
+  }
+
+  /** The package installations and the steps that they need: a failed download must leave the former failover working. */
+  private static Set<Step> installation(List<Step> steps) {
+    Set<Step> found = new HashSet<>();
+    List<Step> next = steps.stream().filter(step -> step.id().startsWith("packages/install@")).toList();
+    while (found.addAll(next)) {
+      Set<Condition> needs = next.stream().flatMap(step -> step.needs().stream()).collect(Collectors.toSet());
+      next = steps.stream().filter(step -> step.provides().stream().anyMatch(needs::contains)).toList();
+    }
+    return found;
   }
 
   private Step ordered(Step step) {

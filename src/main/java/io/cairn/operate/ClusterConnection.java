@@ -204,7 +204,7 @@ public final class ClusterConnection {
   }
 
   private void admit(Plan plan) {
-    latest.flatMap(now -> new AdminStates(now).obstacle(plan.steps())).ifPresent(watcher::refuse);
+    latest.flatMap(now -> now.obstacle(plan.steps())).ifPresent(watcher::refuse);
     watcher.admit(plan, cluster);
   }
 

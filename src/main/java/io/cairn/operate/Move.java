@@ -204,7 +204,7 @@ public final class Move {
         PacemakerOperations.isStillMember(to, context)
             .map(guard -> guardFirstStep(plan, to, guard))
             .orElse(plan);
-    return new AdminStates(context)
+    return context
         .obstacle(ResourceRelocation.walk(context, shifts).steps())
         .map(Move::impossible)
         .orElseGet(() -> new Prospect.Possible(base, from, to, shifts, guarded, vm));

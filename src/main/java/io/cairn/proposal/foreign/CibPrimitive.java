@@ -64,6 +64,12 @@ public record CibPrimitive(
         .map(Integer::valueOf);
   }
 
+  /** Whether a parameter makes the agent start anything else than Debian's unit does. Some serve only its monitor. */
+  private boolean hasSettings() {
+    return !parameters.entrySet().stream().map(it -> it.getKey() + "=" + it.getValue())
+        .allMatch(it -> it.matches("configfile=/etc/(apache2|nginx)/\\1\\.conf|httpd=/usr/sbin/(?:apache2|nginx)|envfiles=/etc/apache2/envvars|(?:status\\w+|test\\w+|client)=.*"));
+  }
+
   /** The parameter names are those of the agents' meta-data (resource-agents, drbd-utils). */
   public ManagedResource resource() {
     String source = "Pacemaker: %s (%s:%s)".formatted(id, standard, type);
@@ -92,7 +98,7 @@ public record CibPrimitive(
       case String agent ->
           Optional.ofNullable(SERVICES.get(agent))
               .<ManagedResource>map(
-                  name -> new ManagedResource.Service(name, !parameters.isEmpty(), port(), source))
+                  name -> new ManagedResource.Service(name, hasSettings(), port(), source))
               .orElseGet(() -> new ManagedResource.Other(source));
     };
   }

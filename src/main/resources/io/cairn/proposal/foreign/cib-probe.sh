@@ -6,6 +6,6 @@ else cib=$(CIB_file=$file cibadmin --query --scope configuration) || exit 1; ech
 fi
 names='drbd_resource|device|directory|fstype|options|volgrpname|vgname|ip|cidr_netmask|nic|ipaddr|ipport|username|login|userid'
 names="$names|systems_uri|hostname|hostlist|pcmk_host_(list|map)|target-role|is-managed|maintenance(-mode)?|standby"
-names="$names|pgdata|pgport|config|(stonith|fencing)-(enabled|watchdog-timeout)"
+names="$names|pgdata|pgport|config|configfile|httpd|envfiles|(stonith|fencing)-(enabled|watchdog-timeout)"
 printf '%s\n' "$cib" | sed -E -e '/<!--.*-->/d' -e '/<!--/,/-->/d' -e 's/ description="[^"]*"//' \
   -e "/<nvpair /{ / name=\"($names)\"/!s/ value=\"[^\"]*\"/ value=\"***\"/; }" -e 's/(pass[a-z]*=)[^," ]*/\1***/Ig'
