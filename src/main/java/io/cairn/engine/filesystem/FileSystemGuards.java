@@ -195,4 +195,12 @@ record FileSystemGuards(Layer.FileSystem layer, NodeName node, DevicePath device
         "path=%1$s; [ ! -e \"$path\" ] || { [ -d \"$path\" ] && [ ! -L \"$path\" ] && [ -z \"$(ls -A -- \"$path\")\" ]; }"
             .formatted(Shell.quote(layer.mount())));
   }
+
+  /** A mount would hide nothing of the administrator's. */
+  Guard hidesNothing() {
+    return WelcomePages.mayBeIn(layer)
+        ? Guard.that(layer.mount() + " has at most a web server's welcome page",
+            "path=%s; [ ! -e \"$path\" ] || { [ -d \"$path\" ] && [ ! -L \"$path\" ] && %s; }".formatted(layer.mount(), WelcomePages.ONLY))
+        : isEmptyDirectory();
+  }
 }

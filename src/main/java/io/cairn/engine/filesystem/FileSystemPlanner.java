@@ -146,7 +146,7 @@ final class FileSystemPlanner {
             .provides(new FileSystemClaim(layer, node, context.cluster()).written())
             .provides(Condition.ready(layer.name(), node));
     if (needsPoint) {
-      step.guard(guards.isNotMounted()).guard(guards.isEmptyDirectory());
+      step.guard(guards.isNotMounted()).guard(guards.hidesNothing());
     }
     if (isRenamedBelow) {
       // until then the old unit is correct for a node that reboots

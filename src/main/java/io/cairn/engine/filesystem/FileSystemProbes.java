@@ -91,6 +91,7 @@ final class FileSystemProbes {
     return Script.resource(FileSystemProbes.class, "mount-point-probe.sh")
         .with("mountPoint", layer.mount())
         .with("unit", Units.mount(layer.mount()))
+        .withShell("mayBeHidden", WelcomePages.mayBeIn(layer) ? WelcomePages.ONLY : "false")
         .withShell("printSource", FileSystemGrowth.source(layer))
         .withShell("measure", FileSystemGrowth.measure(layer))
         .text()

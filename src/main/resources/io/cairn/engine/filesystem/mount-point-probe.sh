@@ -9,6 +9,7 @@ if [ -n "$source" ]; then echo mounted
 elif [ -d "$path" ]; then
   flags=$(lsattr -d -- "$path" 2>/dev/null)
   echo "directory ${flags%% *}"
+  if @mayBeHidden@; then exit 0; fi
   entries=0
   for entry in "$path"/* "$path"/.[!.]* "$path"/..?*; do
     [ -e "$entry" ] || [ -L "$entry" ] || continue

@@ -1,0 +1,18 @@
+package io.cairn.engine.filesystem;
+
+import io.cairn.graph.Layer;
+/** The pages that the postinst scripts of Debian's nginx-common and apache2 copy into /var/www/html. */
+final class WelcomePages {
+  private WelcomePages() {}
+
+  static boolean mayBeIn(Layer.FileSystem layer) {
+    return layer.mount().matches("/var/www(?:/html)?");
+  }
+
+  /** Shell that succeeds if the directory {@code $path} has nothing but unchanged copies, which a mount may hide. */
+  static final String ONLY =
+      """
+      [ -z "$(find "$path" -mindepth 1 ! \\( -path /var/www/html -type d \\) ! \\( -type f \\( \
+      -exec cmp -s {} /usr/share/nginx/html/index.html \\; -o -exec cmp -s {} /usr/share/apache2/default-site/index.html \\; \
+      \\) \\) -print -quit 2>&1)" ]""";
+}
