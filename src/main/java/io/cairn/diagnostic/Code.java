@@ -149,6 +149,7 @@ public enum Code implements MessageCode {
   FW_FORWARDED_PORTS("FW-02", "Forwarded ports bypass the firewall"),
   FW_RANGE_DOES_NOT_RESTRICT("FW-03", "A port range does not restrict a service's port"),
   FW_SERVICE_CLOSED("FW-04", "The firewall opens no port for a service"),
+  FW_TUNNEL_CLOSED("FW-05", "The firewall would close the port of a VPN"),
 
   GL_NO_QUORUM("GL-01", "Two replicas cannot keep quorum"),
   GL_BRICKS_DIFFER("GL-02", "The volume's bricks differ from the cluster file"),

@@ -38,10 +38,13 @@ public final class SshHost implements Host {
   private final ShellChannel.Dial dial;
   private final NodeLock claim;
   private @Nullable Connection connection;
+  private volatile boolean isRenewed;
 
   /** A host that connects as root on first use. */
   public SshHost(NodeName node, SshOptions options, NodeLock claim) {
-    this(node, () -> new SshChannel(argv(options)), claim);
+    this.node = node;
+    this.dial = timeout.on(() -> new SshChannel(argv(options)));
+    this.claim = claim;
   }
 
   /** A host whose login user may need sudo(8) to become root. */
@@ -109,6 +112,7 @@ public final class SshHost implements Host {
 
   @Override
   public synchronized void renew() {
+    isRenewed = true;
     Connection old = connection;
     connection = null;
     if (old == null) {
@@ -138,11 +142,15 @@ public final class SshHost implements Host {
     }
   }
 
-  private static List<String> argv(SshOptions options) {
+  private List<String> argv(SshOptions options) {
     // setsid: Ctrl-C must reach Cairn, but not the connections that it needs to finish its steps
     List<String> argv = new ArrayList<>(List.of("setsid", "ssh", "-T"));
     argv.addAll(List.of("-o", "BatchMode=yes", "-o", "ConnectTimeout=15"));
     argv.addAll(List.of("-o", "ServerAliveInterval=5", "-o", "ServerAliveCountMax=6"));
+    if (isRenewed) {
+      // a session on the user's master connection would prove nothing (ssh_config(5), ControlMaster)
+      argv.addAll(List.of("-o", "ControlPath=none"));
+    }
     argv.addAll(options.arguments());
     SshTarget target = options.target();
     target.port().ifPresent(port -> argv.addAll(List.of("-p", port.toString())));

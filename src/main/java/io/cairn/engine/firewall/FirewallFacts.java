@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 record FirewallFacts(
     boolean isLoaded,
     boolean isEnabled,
+    boolean hasWireguard,
     SequencedSet<Integer> loginPorts,
     List<Listener> listening,
     List<FirewallPorts> forwarded) {
@@ -69,6 +70,7 @@ record FirewallFacts(
             ! %s 2> /dev/null | cmp -s - %s || echo loaded
             unit %s; echo "${enabled:-disabled}"
             echo "ssh ${SSH_CONNECTION##* }"
+            ! grep -q -s -x DEVTYPE=wireguard /sys/class/net/*/uevent || echo wireguard
             ss --no-header --listening --numeric --tcp --udp --processes"""
                 .formatted(LIST, LISTING, FirewallPlanner.UNIT),
             List.of(FirewallPlanner.UNIT)));
@@ -98,9 +100,16 @@ record FirewallFacts(
     return new FirewallFacts(
         lines.contains("loaded"),
         lines.contains("enabled"),
+        lines.contains("wireguard"),
         logins,
         List.copyOf(listening),
         ForwardedPorts.of(facts));
+  }
+
+  /** The listeners of VPNs. WireGuard's socket belongs to the kernel, and so has no program. */
+  Stream<Listener> tunnels() {
+    return listening.stream().filter(it -> it.program().matches("openvpn|tincd|wireguard-go|charon.*")
+        || (hasWireguard && it.program().isEmpty() && it.transport() == FirewallPorts.Transport.UDP));
   }
 
   boolean isForwarded(Listener listener) {
@@ -110,7 +119,7 @@ record FirewallFacts(
 
   /** Parses a line of ss(8); empty for a listener on the loopback address. */
   private static Optional<Listener> listener(String line) {
-    Matcher matcher = LISTENER.matcher(line);
+    Matcher matcher = LISTENER.matcher(line.strip());
     if (!matcher.matches()
         || matcher.group(2).startsWith("127.")
         || matcher.group(2).startsWith("[::1]")) {
