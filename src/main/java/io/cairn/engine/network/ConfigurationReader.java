@@ -39,7 +39,7 @@ record ConfigurationReader(
    * @param applied the effective systemd-networkd file of each interface
    */
   Optional<Configuration> configuration(Collection<String> managers, Map<String, String> applied) {
-    Ifupdown ifupdown = new Ifupdown(below("/etc/network/"));
+    Ifupdown ifupdown = new Ifupdown(ofIfupdown());
     boolean hasIfupdown = !says("without ifup");
     boolean isUsed =
         ifupdown.read().stream()
@@ -59,9 +59,9 @@ record ConfigurationReader(
     return out.lines().anyMatch(line::equals);
   }
 
-  private SequencedMap<String, String> below(String directory) {
+  private SequencedMap<String, String> ofIfupdown() {
     return files.entrySet().stream()
-        .filter(file -> file.getKey().startsWith(directory))
+        .filter(file -> file.getKey().startsWith("/etc/network/") || file.getKey().equals(CloudInit.PATH))
         .collect(
             Collectors.toMap(
                 Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first, LinkedHashMap::new));

@@ -159,7 +159,9 @@ final class Decider {
 
   private boolean isForgotten(Configuration config) {
     boolean foreign = facts.foreign().containsKey(wanted.carrier().text());
-    return !foreign && !config.names(wanted.carrier().text());
+    // wg-quick or OpenVPN creates a tunnel, and gives it its address
+    boolean isTunnel = facts.link(wanted.carrier().text()).filter(link -> link.kind().matches("wireguard|tun|ovpn.*")).isPresent();
+    return !foreign && !isTunnel && !config.names(wanted.carrier().text());
   }
 
   /** The gateway to write: none where another interface has the default route already. */

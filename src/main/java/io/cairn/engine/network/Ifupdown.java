@@ -51,7 +51,8 @@ record Ifupdown(SequencedMap<String, String> files) implements Configuration {
   // ifquery reads the whole file before it answers, and fails on a line it does not understand
   @Override
   public ManagedFile file(String path, String text) {
-    return new ManagedFile(path, "0644", new ManagedFile.Content.Whole(text), List.of())
+    ManagedFile file = new ManagedFile(path, "0644", new ManagedFile.Content.Whole(text), List.of());
+    return path.equals(CloudInit.PATH) ? file : file
         .checkedBy("ifquery", "--list", "--interfaces", ManagedFile.CANDIDATE);
   }
 
@@ -113,7 +114,7 @@ record Ifupdown(SequencedMap<String, String> files) implements Configuration {
     boolean all = includes().anyMatch(Ifupdown::isPattern);
     boolean some = includes().anyMatch(stanza -> !isPattern(stanza));
     return files.entrySet().stream()
-        .filter(file -> !LinkFiles.isOne(file.getKey()))
+        .filter(file -> !LinkFiles.isOne(file.getKey()) && !file.getKey().equals(CloudInit.PATH))
         .filter(file -> all || !some || READ.matcher(file.getKey()).matches())
         .map(file -> InterfacesFile.parse(file.getKey(), file.getValue()))
         .toList();

@@ -136,6 +136,9 @@ final class IfupdownDecider {
     for (InterfacesFile file : config.read()) {
       changed = changed.with(file.path(), file.without(device.name()));
     }
+    if (CloudInit.hasWritten(from.path())) {
+ changed = changed.with(CloudInit.PATH, CloudInit.TEXT);
+}
     return asked.takenOver(withOwn(changed.withDirectory(), text));
   }
 

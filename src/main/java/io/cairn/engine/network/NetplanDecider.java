@@ -190,8 +190,8 @@ final class NetplanDecider {
         return new Decision.Refuse(refusals.takeover(path, notItsOwn(one)));
       }
       after = after.with(path, rest.get());
-      if (path.endsWith("/50-cloud-init.yaml")) {
-        after = after.with(NetplanText.CLOUD_INIT, NetplanText.CLOUD_INIT_TEXT);
+      if (CloudInit.hasWritten(path)) {
+        after = after.with(CloudInit.PATH, CloudInit.TEXT);
       }
     }
     return asked.takenOver(after);

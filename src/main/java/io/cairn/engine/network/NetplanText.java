@@ -15,13 +15,6 @@ final class NetplanText {
   /** Marks a file whose definitions were taken over from another; they are never regenerated. */
   static final String TAKEN_OVER = "# taken over from ";
 
-  /**
-   * Keeps cloud-init from configuring the network, since it might rewrite its file at boot
-   * (docs.cloud-init.io, "Disabling network configuration").
-   */
-  static final String CLOUD_INIT = "/etc/cloud/cloud.cfg.d/99-cairn-network.cfg";
-
-  static final String CLOUD_INIT_TEXT = ManagedFile.HEADER + "network: {config: disabled}\n";
 
   static final Text YES = Text.of("true");
   private static final Text NO = Text.of("false");

@@ -75,7 +75,7 @@ final class NetworkProbes {
       Script.resource(NetworkProbes.class, "config-probe.sh")
           .withoutFinalNewline()
           .withShell("waitFiles", String.join(" ", NetworkdWait.PATHS))
-          .withShell("cloudInit", NetplanText.CLOUD_INIT)
+          .withShell("cloudInit", CloudInit.PATH)
           .withShell("hidden", NetplanFile.HIDDEN)
           .withShell("ownPrefix", Networkd.OWN)
           .withShell("fallbackPrefix", Networkd.FALLBACK)

@@ -1,5 +1,6 @@
 package io.cairn.engine.network;
 
+import java.util.stream.Stream;
 import io.cairn.engine.step.Guard;
 import io.cairn.graph.NetworkName;
 import io.cairn.graph.NodeName;
@@ -18,8 +19,8 @@ record PeerTest(List<NodeVerdict> verdicts) {
   // a try takes up to 3 seconds, and the spanning tree protocol blocks a new port for 30
   private static final int TRIES = 15;
 
-  /** The packet size without a declared MTU, in bytes; any link carries it. */
-  private static final int SMALL = 128;
+  /** The packet size without a declared MTU, in bytes, unless the NIC has a smaller one. */
+  private static final int ETHERNET = 1500;
 
   /**
    * The guard; empty if there is nothing to test, or no other node has the network as declared.
@@ -39,7 +40,15 @@ record PeerTest(List<NodeVerdict> verdicts) {
             .toList();
     return peers.isEmpty()
         ? Optional.empty()
-        : Optional.of(guard(peers, wanted.mtu().orElse(SMALL)));
+        : Optional.of(guard(peers, wanted.mtu().orElseGet(() -> inherited(wanted.network()))));
+  }
+
+  /** A VLAN has the MTU of its NIC, which a provider's VLAN may not carry. */
+  private int inherited(NetworkName network) {
+    return verdicts.stream()
+        .flatMap(node -> node.wanted().stream().filter(one -> one.network().equals(network))
+            .flatMap(one -> Stream.concat(Stream.of(one.nic().text()), one.interfaces().stream()).flatMap(name -> node.decider(one).facts().link(name).stream())))
+        .filter(Link::exists).mapToInt(Link::mtu).reduce(ETHERNET, Math::min);
   }
 
   private static Optional<IpAddress> ready(

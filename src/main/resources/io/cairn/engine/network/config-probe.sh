@@ -12,8 +12,9 @@ if [ -d /run/systemd/netif ] && systemctl --quiet is-active systemd-networkd.ser
     set -- "$@" $(sed -n 's/^NETWORK_FILE=//p' /run/systemd/netif/links/* | sort -u | grep -v @ownPrefix@)
     set -- "$@" /etc/systemd/network/*.network.d/*.conf @ownPrefix@* @fallbackPrefix@*
   fi
-  set -- "$@" @waitFiles@ @cloudInit@
+  set -- "$@" @waitFiles@
 fi
+set -- "$@" @cloudInit@
 for file; do shift; [ ! -f "$file" ] || set -- "$@" "$file"; done
 [ $# -gt 0 ] || exit 0
 sha256sum -- "$@"
