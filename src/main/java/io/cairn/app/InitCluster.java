@@ -63,7 +63,8 @@ public record InitCluster(Invocation invocation, List<String> hosts, Optional<St
       throw new UserException(
           """
           the servers have no network in common for replication.
-          Each needs an address in the same subnet, on an interface that has the same name on all of them.""");
+          Give each an address in one private subnet, and run init again. Or start from 'cairn init --example database', and declare
+          your provider's private network with 'vlan' and 'mtu'. Without 'networks', DRBD uses the nodes' public 'address', unencrypted.""");
     }
     return new Choices(
         new Proposal.Answers(

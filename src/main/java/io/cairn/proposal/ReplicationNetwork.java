@@ -1,5 +1,6 @@
 package io.cairn.proposal;
 
+import java.util.SequencedMap;
 import io.cairn.engine.network.NicAddress;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.net.IpAddress;
@@ -15,7 +16,7 @@ import java.util.Optional;
 /**
  * A network that all servers share, and that can carry replication.
  *
- * @param nic the NIC, which must have the same name on every server
+ * @param nic the NIC in the syntax of the cluster file: one name, or one for each server
  * @param subnet the network address and prefix length
  * @param speed the speed of the slowest NIC in Mb/s, if known
  * @param login whether SSH also uses this network
@@ -50,25 +51,26 @@ public record ReplicationNetwork(
 
   private static Optional<ReplicationNetwork> on(NicAddress first, List<Server> servers) {
     Map<NodeName, IpAddress> addresses = new LinkedHashMap<>();
+    SequencedMap<NodeName, List<String>> nics = new LinkedHashMap<>();
     Optional<Integer> speed = first.speed();
     boolean login = first.gateway().isPresent();
     for (Server server : servers) {
       Optional<NicAddress> same =
           server.nics().stream()
-              .filter(nic -> nic.name().equals(first.name()))
               .filter(nic -> nic.address().prefix() == first.address().prefix())
               .filter(nic -> first.address().contains(nic.address().address()))
-              .findFirst();
+              .min(Comparator.comparing(nic -> !nic.name().equals(first.name())));
       if (same.isEmpty() || addresses.containsValue(same.get().address().address())) {
         return Optional.empty();
       }
       IpAddress own = same.get().address().address();
+      nics.put(server.name(), List.of(same.get().name()));
       addresses.put(server.name(), own);
       speed = same.get().speed().flatMap(one -> first.speed().map(other -> Math.min(one, other)));
       login |= server.ssh().address().equals(Optional.of(own));
     }
     return Optional.of(
-        new ReplicationNetwork(first.name(), first.address().whole(), addresses, speed, login));
+        new ReplicationNetwork(new PerNodeValue(nics).toString(), first.address().whole(), addresses, speed, login));
   }
 
   /** The description shown in the prompt. */

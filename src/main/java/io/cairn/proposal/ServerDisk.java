@@ -63,6 +63,9 @@ public record ServerDisk(
 
   private static Optional<String> taken(Device device, NodeFacts facts) {
     BlockDevices blocks = facts.blocks();
+    if (isOneOfSeveralPaths(device, blocks)) {
+      return Optional.of("one of several paths to a LUN; with multipath-tools, name its /dev/mapper device in 'over'");
+    }
     List<String> users = blocks.users(device);
     if (!users.isEmpty()) {
       return Optional.of(users.getFirst() + (users.size() > 1 ? ", and more" : ""));
@@ -81,6 +84,14 @@ public record ServerDisk(
         .signature()
         .map(signature -> "holds " + signature)
         .or(() -> device.partitionTable().map(_ -> "has a partition table"));
+  }
+
+  /** NVMe namespaces and the volumes of some RAID controllers share a serial number too, but each has its own link in by-id. */
+  private static boolean isOneOfSeveralPaths(Device device, BlockDevices blocks) {
+    List<Device> same = blocks.devices().stream()
+        .filter(it -> it.type().equals("disk") && it.serial().isPresent() && it.serial().equals(device.serial()) && it.size().equals(device.size()))
+        .toList();
+    return same.size() > 1 && same.stream().anyMatch(it -> blocks.paths(it).stream().noneMatch(path -> path.startsWith("/dev/disk/by-id/")));
   }
 
   boolean isFree() {

@@ -129,9 +129,9 @@ public sealed interface Distribution {
 
     @Override
     public String bringingModules() {
-      return "Debian's stock kernel has it, a reduced one for cloud machines may not. Install it"
-          + " and restart:\n"
-          + "  apt-get install linux-image-amd64 && systemctl reboot";
+      return "Debian's stock kernel has it, a reduced one for cloud machines may not. Install it,"
+          + " remove the cloud kernel, which GRUB would prefer, and restart:\n"
+          + "  apt-get install linux-image-$(dpkg --print-architecture) && apt-get purge 'linux-image-*cloud*' && systemctl reboot";
     }
 
     @Override
@@ -195,8 +195,8 @@ public sealed interface Distribution {
     @Override
     public String bringingModules() {
       return release.equals("24.04")
-          ? "Ubuntu has it in a package beside the kernel:\n"
-              + "  apt-get install linux-modules-extra-$(uname -r)"
+          ? "Ubuntu has it in a package beside the kernel; linux-generic brings it for later kernels:\n"
+              + "  apt-get install linux-modules-extra-$(uname -r) linux-generic"
           : "Ubuntu's generic kernel has it. Install it and restart:\n"
               + "  apt-get install linux-generic && systemctl reboot";
     }

@@ -211,7 +211,7 @@ final class NodeRules {
       Optional<String> wanted =
           seen.flatMap(_ -> HostNames.address(cluster.node(name), cluster.node(node)))
               .map(IpAddress::toString);
-      if (wanted.isPresent() && !wanted.equals(seen)) {
+      if (wanted.isPresent() && !wanted.equals(seen.flatMap(IpAddress::parse).map(IpAddress::toString))) {
         findings.add(elsewhere(node, name, seen.orElseThrow(), wanted.get()));
       }
     }
@@ -227,7 +227,7 @@ final class NodeRules {
         .saw(name + " resolves to " + seen, name + " resolves to " + wanted)
         .because(
             "The first matching line wins, so Cairn's entry would be ignored (hosts(5)).",
-            "Remove the name from that line, or correct the address in the cluster file.");
+            "If that line is right, write its address in the node's 'ssh'. Otherwise remove the name from that line.");
   }
 
   // the first comment that cloud-init's template for Debian leaves in the file
