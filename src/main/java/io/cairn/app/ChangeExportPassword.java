@@ -20,7 +20,10 @@ public record ChangeExportPassword(Invocation invocation, String layer, Optional
         throw new UserException("no password was given; nothing was changed.");
       }
       session.say("All nodes have the new " + login.words() + ".");
-      session.say("Connected clients keep their sessions, and need it at their next login, as after a failover. To end the sessions now: cairn move " + layer + " NODE");
+      session.say(
+          "Connected clients keep their sessions, and need it at their next login, as after a failover. To end the sessions now: cairn move "
+              + layer
+              + " NODE");
     }
   }
 

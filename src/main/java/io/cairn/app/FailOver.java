@@ -1,10 +1,10 @@
 package io.cairn.app;
 
-import io.cairn.engine.export.LostWrites;
 import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
+import io.cairn.engine.export.LostWrites;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;

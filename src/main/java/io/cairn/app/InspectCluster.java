@@ -95,7 +95,8 @@ public record InspectCluster(Invocation invocation, SelectedNames names) {
     ClusterFile file = invocation.source().parse();
     Cluster declared = file.cluster();
     Layer layer = NameLookup.layer(declared, name);
-    return Explanation.of(declared, layer, purpose(layer), AllEngines.build()).withValues(file.values().of(layer.name()));
+    return Explanation.of(declared, layer, purpose(layer), AllEngines.build())
+        .withValues(file.values().of(layer.name()));
   }
 
   /** The explanation of a layer, with its state on the nodes. */
@@ -104,7 +105,8 @@ public record InspectCluster(Invocation invocation, SelectedNames names) {
     try (Session session = invocation.reading(file)) {
       Layer layer = session.layer(name);
       LiveState seen = LiveState.of(session.connection().quickSurvey(), Selection.ALL);
-      return Explanation.of(seen, layer, purpose(layer), AllEngines.build()).withValues(file.values().of(layer.name()));
+      return Explanation.of(seen, layer, purpose(layer), AllEngines.build())
+          .withValues(file.values().of(layer.name()));
     }
   }
 
@@ -133,8 +135,7 @@ public record InspectCluster(Invocation invocation, SelectedNames names) {
       Observed observed = session.connection().survey().observed();
       Files.createDirectories(directory);
       for (var survey : Recording.toShare(observed.nodes()).entrySet()) {
-        Files.writeString(
-            directory.resolve(survey.getKey() + ".txt"), survey.getValue());
+        Files.writeString(directory.resolve(survey.getKey() + ".txt"), survey.getValue());
       }
     } catch (IOException e) {
       throw new UserException("the survey cannot be written to " + directory + ": " + e, e);

@@ -132,7 +132,8 @@ public record ReadLogs(
               .map(entry -> LogsView.text(entry, plain))
               .collect(Collectors.joining()));
       files.put("status.txt", StatusText.of(Status.of(context), plain));
-      Recording.toShare(context.observed().nodes()).forEach((node, text) -> files.put("survey/" + node + ".txt", text));
+      Recording.toShare(context.observed().nodes())
+          .forEach((node, text) -> files.put("survey/" + node + ".txt", text));
       write(file, files);
       session.say(file + " has the logs, the status and the survey. It names hosts and addresses.");
       return result(session, pages);

@@ -1,6 +1,5 @@
 package io.cairn.app;
 
-import io.cairn.engine.export.LostWrites;
 import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.Approval;
@@ -8,6 +7,7 @@ import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.plan.SplitBrain;
+import io.cairn.engine.export.LostWrites;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;

@@ -95,7 +95,9 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, boolean offlin
         file,
         node,
         Optional.empty(),
-        now -> Verdict.of(Status.of(now).duringUpgrade()).isHealthy() && Recovery.awayFromHome(now, node).isEmpty(),
+        now ->
+            Verdict.of(Status.of(now).duringUpgrade()).isHealthy()
+                && Recovery.awayFromHome(now, node).isEmpty(),
         node + " is upgraded, but the cluster is not healthy again: see 'cairn status'.");
     invocation.reporter().say(summary(node, due, changed.reboots()));
     return Result.DONE;

@@ -29,7 +29,8 @@ import java.util.Optional;
  * @param positions the source position of every key
  * @param warnings its warnings, in source order
  */
-public record ClusterFile(Cluster cluster, Positions positions, ReadValues values, List<Problem> warnings) {
+public record ClusterFile(
+    Cluster cluster, Positions positions, ReadValues values, List<Problem> warnings) {
   public ClusterFile {
     warnings = List.copyOf(warnings);
   }
@@ -95,7 +96,7 @@ public record ClusterFile(Cluster cluster, Positions positions, ReadValues value
                 .build()
                 .withNodes(node -> withNics(fenced(node, made), made)),
             Positions.of(draft.get().file(), problems),
- new ReadValues(form.orElseThrow()),
+            new ReadValues(form.orElseThrow()),
             problems.all()));
   }
 }

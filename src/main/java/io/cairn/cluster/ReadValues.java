@@ -1,22 +1,26 @@
 package io.cairn.cluster;
 
-import java.util.stream.Collectors;
-import io.cairn.graph.net.Endpoint;
+import io.cairn.cluster.grammar.ReadyGrammar;
+import io.cairn.cluster.grammar.ServiceFileGrammar;
+import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.LayerName;
+import io.cairn.graph.net.Endpoint;
 import java.util.LinkedHashMap;
 import java.util.List;
-import io.cairn.cluster.grammar.ReadyGrammar;
 import java.util.SequencedMap;
-import io.cairn.cluster.grammar.ServiceFileGrammar;
 import java.util.Set;
-import io.cairn.cluster.yaml.Value;
+import java.util.stream.Collectors;
+
 /** The values of a cluster file as Cairn has read them, for {@code explain}. */
 public record ReadValues(Value.Fields file) {
   /** The keys of the layer; nothing for a layer that the file only implies. */
   public SequencedMap<String, String> of(LayerName layer) {
     SequencedMap<String, String> values = new LinkedHashMap<>();
-    file.fields("layers").flatMap(layers -> layers.fields(layer.text()))
-        .ifPresent(fields -> fields.byKey().forEach((key, field) -> values.put(key, text(key, field.value()))));
+    file.fields("layers")
+        .flatMap(layers -> layers.fields(layer.text()))
+        .ifPresent(
+            fields ->
+                fields.byKey().forEach((key, field) -> values.put(key, text(key, field.value()))));
     values.keySet().removeAll(Set.of("type", "over"));
     return values;
   }
@@ -26,7 +30,10 @@ public record ReadValues(Value.Fields file) {
       // may be long, or a secret
       case Value.Word _ when key.equals(ServiceFileGrammar.CONTENT) -> "...";
       case Value.Word word when key.equals(ReadyGrammar.READY) ->
-          word.text() + Endpoint.parse(word.text()).map(at -> " (%s on port %d)".formatted(at.protocol().scheme(), at.port())).orElse(" (a command)");
+          word.text()
+              + Endpoint.parse(word.text())
+                  .map(at -> " (%s on port %d)".formatted(at.protocol().scheme(), at.port()))
+                  .orElse(" (a command)");
       case Value.Word word -> word.text().strip();
       case Value.Words words -> list(words.all());
       case Value.Several several -> list(several.all());

@@ -76,7 +76,9 @@ public final class Context {
 
   /** The reason why these steps may not run: a pending hand-over, or a stopped or paused layer. */
   public Optional<Finding> obstacle(List<Step> steps) {
-    return pendingHandOver().flatMap(it -> it.obstacle(steps)).or(() -> new AdminStates(this).obstacle(steps));
+    return pendingHandOver()
+        .flatMap(it -> it.obstacle(steps))
+        .or(() -> new AdminStates(this).obstacle(steps));
   }
 
   /** The declared cluster. */

@@ -1,9 +1,9 @@
 package io.cairn.engine;
 
-import java.util.Optional;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.step.Step;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An engine that takes over a running cluster which Cairn did not build. The other engines plan as

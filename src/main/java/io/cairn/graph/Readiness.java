@@ -21,7 +21,8 @@ public record Readiness(String text, Duration timeout) {
 
   /** Half a check, which would be run as a command and fail only after minutes. */
   private static final Pattern NO_COMMAND =
-      Pattern.compile("(?i:yes|no|on|off|none|auto|port|ping|localhost|(?:tcp|udp)(?:/\\d+)?|\\d+/udp)|[0-9.]+|(?:GET|HEAD) /\\S*");
+      Pattern.compile(
+          "(?i:yes|no|on|off|none|auto|port|ping|localhost|(?:tcp|udp)(?:/\\d+)?|\\d+/udp)|[0-9.]+|(?:GET|HEAD) /\\S*");
 
   /** The minimum timeout: a single check may take this long. */
   private static final Duration SHORTEST = Duration.ofSeconds(10);
@@ -33,7 +34,8 @@ public record Readiness(String text, Duration timeout) {
     if (text.matches("\\d{1,5}")) {
       return Integer.parseInt(text) <= 65_535;
     }
-    return Endpoint.parse(text).isPresent() || !(Endpoint.looksLikeUrl(text) || NO_COMMAND.matcher(text).matches());
+    return Endpoint.parse(text).isPresent()
+        || !(Endpoint.looksLikeUrl(text) || NO_COMMAND.matcher(text).matches());
   }
 
   /** Parses a duration from {@code 10s} to {@code 1h}; empty for anything else. */

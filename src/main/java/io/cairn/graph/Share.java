@@ -21,7 +21,8 @@ public sealed interface Share {
 
   /** An identity that is the same on all nodes, and in a rebuilt cluster. */
   static String defaultIdentity(String cluster, String layer) {
-    return Sha256.hex(cluster + "/" + layer).replaceFirst("(.{8})(.{4})(.{4})(.{4})(.{12}).*", "$1-$2-$3-$4-$5");
+    return Sha256.hex(cluster + "/" + layer)
+        .replaceFirst("(.{8})(.{4})(.{4})(.{4})(.{12}).*", "$1-$2-$3-$4-$5");
   }
 
   /** The declared fsid or serial number, by which clients recognize the export. */
@@ -64,7 +65,9 @@ public sealed interface Share {
    *
    * @param options options of exports(5) beyond the defaults
    */
-  record Nfs(Directory directory, List<Subnet> clients, List<String> options, Optional<String> identity) implements Share {
+  record Nfs(
+      Directory directory, List<Subnet> clients, List<String> options, Optional<String> identity)
+      implements Share {
     public Nfs {
       clients = List.copyOf(clients);
       options = List.copyOf(options);
@@ -119,7 +122,11 @@ public sealed interface Share {
    * @param iqn the target's name; derived from the cluster and the layer if omitted
    * @param chap the user name for CHAP
    */
-  record Iscsi(Optional<String> iqn, List<String> initiators, Optional<String> chap, Optional<String> identity)
+  record Iscsi(
+      Optional<String> iqn,
+      List<String> initiators,
+      Optional<String> chap,
+      Optional<String> identity)
       implements Share {
     public Iscsi {
       initiators = List.copyOf(initiators);

@@ -1,6 +1,5 @@
 package io.cairn.handover;
 
-import java.util.Optional;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
@@ -15,6 +14,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import java.util.List;
+import java.util.Optional;
 
 /** The engine for {@code adopt: true}; owns no layer. */
 public final class HandOverEngine implements HandOver {
@@ -63,11 +63,15 @@ public final class HandOverEngine implements HandOver {
 
   @Override
   public Optional<Finding> obstacle(List<Step> steps) {
-    return steps.isEmpty() || steps.stream().anyMatch(HandOverPlanner::isOwn) ? Optional.empty() : Optional.of(
-        Finding.error(Code.ADOPT_NOT_HANDED_OVER)
-            .at(Location.of("hand-over"))
-            .saw("the hand-over has not ended", "")
-            .because("This command could stop a service that Cairn cannot start again.", "End the hand-over first: cairn apply"));
+    return steps.isEmpty() || steps.stream().anyMatch(HandOverPlanner::isOwn)
+        ? Optional.empty()
+        : Optional.of(
+            Finding.error(Code.ADOPT_NOT_HANDED_OVER)
+                .at(Location.of("hand-over"))
+                .saw("the hand-over has not ended", "")
+                .because(
+                    "This command could stop a service that Cairn cannot start again.",
+                    "End the hand-over first: cairn apply"));
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.cairn.handover;
 
-import java.util.stream.Collectors;
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.step.Command;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The order of a hand-over. The former Pacemaker runs in maintenance mode until DRBD has Cairn's
@@ -34,9 +34,16 @@ record HandOverPlanner(Context context) {
   List<Step> around(List<Step> others) {
     List<FormerNode> nodes = FormerNode.all(context);
     List<Step> steps = new ArrayList<>();
-    nodes.stream().flatMap(node -> new Preparation(context, node).steps().stream()).forEach(step -> steps.add(step.also(Set.of(INSTALLED), Set.of(APPLIED))));
+    nodes.stream()
+        .flatMap(node -> new Preparation(context, node).steps().stream())
+        .forEach(step -> steps.add(step.also(Set.of(INSTALLED), Set.of(APPLIED))));
     Set<Step> first = installation(others);
-    others.forEach(step -> steps.add(first.contains(step) ? step.also(Set.of(), Set.of(INSTALLED, APPLIED)) : ordered(step)));
+    others.forEach(
+        step ->
+            steps.add(
+                first.contains(step)
+                    ? step.also(Set.of(), Set.of(INSTALLED, APPLIED))
+                    : ordered(step)));
     for (Layer.Drbd resource : DeclaredResources.all(context.cluster())) {
       context.activeOn(resource).forEach(node -> steps.add(startUnits(resource, node)));
     }
@@ -50,13 +57,21 @@ record HandOverPlanner(Context context) {
     return step.provides().contains(APPLIED) || step.needs().contains(APPLIED);
   }
 
-  /** The package installations and the steps that they need: a failed download must leave the former failover working. */
+  /**
+   * The package installations and the steps that they need: a failed download must leave the former
+   * failover working.
+   */
   private static Set<Step> installation(List<Step> steps) {
     Set<Step> found = new HashSet<>();
-    List<Step> next = steps.stream().filter(step -> step.id().startsWith("packages/install@")).toList();
+    List<Step> next =
+        steps.stream().filter(step -> step.id().startsWith("packages/install@")).toList();
     while (found.addAll(next)) {
-      Set<Condition> needs = next.stream().flatMap(step -> step.needs().stream()).collect(Collectors.toSet());
-      next = steps.stream().filter(step -> step.provides().stream().anyMatch(needs::contains)).toList();
+      Set<Condition> needs =
+          next.stream().flatMap(step -> step.needs().stream()).collect(Collectors.toSet());
+      next =
+          steps.stream()
+              .filter(step -> step.provides().stream().anyMatch(needs::contains))
+              .toList();
     }
     return found;
   }

@@ -200,7 +200,9 @@ record HandOverRules(Context context) {
           refusal(
               where,
               "a resource that no layer of the file describes",
-              resource instanceof ManagedResource.Other ? "No layer takes over from this agent. Delete the resource from the CIB, and declare its replacement after the hand-over." : "Declare it as a layer, or delete it from the CIB."));
+              resource instanceof ManagedResource.Other
+                  ? "No layer takes over from this agent. Delete the resource from the CIB, and declare its replacement after the hand-over."
+                  : "Declare it as a layer, or delete it from the CIB."));
     }
     if (resource instanceof ManagedResource.FloatingIp ip && changesIpv6Prefix(ip)) {
       return Optional.of(

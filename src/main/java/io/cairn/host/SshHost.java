@@ -148,7 +148,8 @@ public final class SshHost implements Host {
     argv.addAll(List.of("-o", "BatchMode=yes", "-o", "ConnectTimeout=15"));
     argv.addAll(List.of("-o", "ServerAliveInterval=5", "-o", "ServerAliveCountMax=6"));
     if (isRenewed) {
-      // a session on the user's master connection would prove nothing (ssh_config(5), ControlMaster)
+      // a session on the user's master connection would prove nothing (ssh_config(5),
+      // ControlMaster)
       argv.addAll(List.of("-o", "ControlPath=none"));
     }
     argv.addAll(options.arguments());

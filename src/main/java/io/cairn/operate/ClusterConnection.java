@@ -1,7 +1,6 @@
 package io.cairn.operate;
 
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.AdminStates;
 import io.cairn.engine.Context;
 import io.cairn.engine.Engines;
 import io.cairn.engine.fact.Observed;

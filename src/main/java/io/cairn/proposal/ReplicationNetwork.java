@@ -1,6 +1,5 @@
 package io.cairn.proposal;
 
-import java.util.SequencedMap;
 import io.cairn.engine.network.NicAddress;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.net.IpAddress;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /**
  * A network that all servers share, and that can carry replication.
@@ -70,7 +70,8 @@ public record ReplicationNetwork(
       login |= server.ssh().address().equals(Optional.of(own));
     }
     return Optional.of(
-        new ReplicationNetwork(new PerNodeValue(nics).toString(), first.address().whole(), addresses, speed, login));
+        new ReplicationNetwork(
+            new PerNodeValue(nics).toString(), first.address().whole(), addresses, speed, login));
   }
 
   /** The description shown in the prompt. */

@@ -64,7 +64,8 @@ public record ServerDisk(
   private static Optional<String> taken(Device device, NodeFacts facts) {
     BlockDevices blocks = facts.blocks();
     if (isOneOfSeveralPaths(device, blocks)) {
-      return Optional.of("one of several paths to a LUN; with multipath-tools, name its /dev/mapper device in 'over'");
+      return Optional.of(
+          "one of several paths to a LUN; with multipath-tools, name its /dev/mapper device in 'over'");
     }
     List<String> users = blocks.users(device);
     if (!users.isEmpty()) {
@@ -86,12 +87,26 @@ public record ServerDisk(
         .or(() -> device.partitionTable().map(_ -> "has a partition table"));
   }
 
-  /** NVMe namespaces and the volumes of some RAID controllers share a serial number too, but each has its own link in by-id. */
+  /**
+   * NVMe namespaces and the volumes of some RAID controllers share a serial number too, but each
+   * has its own link in by-id.
+   */
   private static boolean isOneOfSeveralPaths(Device device, BlockDevices blocks) {
-    List<Device> same = blocks.devices().stream()
-        .filter(it -> it.type().equals("disk") && it.serial().isPresent() && it.serial().equals(device.serial()) && it.size().equals(device.size()))
-        .toList();
-    return same.size() > 1 && same.stream().anyMatch(it -> blocks.paths(it).stream().noneMatch(path -> path.startsWith("/dev/disk/by-id/")));
+    List<Device> same =
+        blocks.devices().stream()
+            .filter(
+                it ->
+                    it.type().equals("disk")
+                        && it.serial().isPresent()
+                        && it.serial().equals(device.serial())
+                        && it.size().equals(device.size()))
+            .toList();
+    return same.size() > 1
+        && same.stream()
+            .anyMatch(
+                it ->
+                    blocks.paths(it).stream()
+                        .noneMatch(path -> path.startsWith("/dev/disk/by-id/")));
   }
 
   boolean isFree() {

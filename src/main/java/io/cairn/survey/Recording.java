@@ -1,17 +1,17 @@
 package io.cairn.survey;
 
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.regex.Matcher;
-import io.cairn.graph.NodeName;
-import java.util.regex.Pattern;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Observed.NodeSurvey;
+import io.cairn.graph.NodeName;
 import io.cairn.shell.Reply;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * One node's replies to a survey, as text that a person can read and a test can plan from.
@@ -29,13 +29,17 @@ public final class Recording {
   private final List<String> lines = new ArrayList<>();
 
   /** The probes that print digests of configuration files, which may hold only a password. */
-  private static final Pattern WITH_SECRETS = Pattern.compile("(?ms)^= (?:service|service-files|lxc:contents):.*?(?=^[=?] |\\z)");
+  private static final Pattern WITH_SECRETS =
+      Pattern.compile("(?ms)^= (?:service|service-files|lxc:contents):.*?(?=^[=?] |\\z)");
 
   private static final Pattern DIGEST = Pattern.compile("\\b[0-9a-f]{64}\\b");
 
   private Recording() {}
 
-  /** The recordings for a bug report. Such digests are numbered: they show differences, but allow no guessing. */
+  /**
+   * The recordings for a bug report. Such digests are numbered: they show differences, but allow no
+   * guessing.
+   */
   public static Map<NodeName, String> toShare(Map<NodeName, NodeSurvey> surveys) {
     Map<String, String> numbers = new HashMap<>();
     Map<NodeName, String> texts = new LinkedHashMap<>();
@@ -44,8 +48,17 @@ public final class Recording {
   }
 
   static String withoutDigests(String text, Map<String, String> numbers) {
-    return WITH_SECRETS.matcher(text).replaceAll(probe -> Matcher.quoteReplacement(
-        DIGEST.matcher(probe.group()).replaceAll(digest -> numbers.computeIfAbsent(digest.group(), _ -> "%064d".formatted(numbers.size())))));
+    return WITH_SECRETS
+        .matcher(text)
+        .replaceAll(
+            probe ->
+                Matcher.quoteReplacement(
+                    DIGEST
+                        .matcher(probe.group())
+                        .replaceAll(
+                            digest ->
+                                numbers.computeIfAbsent(
+                                    digest.group(), _ -> "%064d".formatted(numbers.size())))));
   }
 
   /** The recording as text, with the probes sorted by name. */

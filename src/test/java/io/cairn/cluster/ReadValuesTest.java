@@ -1,12 +1,17 @@
 package io.cairn.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.cairn.graph.LayerName;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 final class ReadValuesTest {
   @Test
   void showsTheMeaningOfACheckAndNoFileContent() {
-    ParseResult result = ClusterFile.parse("cluster.yaml", """
+    ParseResult result =
+        ClusterFile.parse(
+            "cluster.yaml",
+            """
         cluster: web
         nodes: { n1: { ssh: root@10.1.0.5 } }
         layers:
@@ -15,6 +20,9 @@ final class ReadValuesTest {
         """);
 
     assertThat(((ParseResult.Parsed) result).file().values().of(new LayerName("web")).values())
-        .containsExactly("nginx.service", "http://:8080/up (http on port 8080)", "{ /etc/a: { content: ..., mode: 0640 } }");
+        .containsExactly(
+            "nginx.service",
+            "http://:8080/up (http on port 8080)",
+            "{ /etc/a: { content: ..., mode: 0640 } }");
   }
 }

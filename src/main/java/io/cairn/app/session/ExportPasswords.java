@@ -18,7 +18,10 @@ public record ExportPasswords(Session session) {
   /** A lab is reachable only from its own host. The length suits CHAP on Windows, too. */
   private static final String OF_LAB = "cairn-lab-secret";
 
-  /** Asks for each secret that no node had at that survey, once the servers are configured. Only on a terminal: piped input, such as that of yes(1), was not meant as a password. */
+  /**
+   * Asks for each secret that no node had at that survey, once the servers are configured. Only on
+   * a terminal: piped input, such as that of yes(1), was not meant as a password.
+   */
   public void askForMissing(Context before, Selection applied) {
     for (ExportLogin login : ExportLogin.withoutSecret(before)) {
       if (!applied.isAll()) {
@@ -36,14 +39,21 @@ public record ExportPasswords(Session session) {
   public boolean ask(ExportLogin login) {
     Optional<String> line = read("New " + login.words() + ": ");
     if (line.isPresent() && isInteractive() && !line.equals(read("Repeat it: "))) {
-      throw new UserException("the two entries differ, and neither was stored. To try again: " + login.command());
+      throw new UserException(
+          "the two entries differ, and neither was stored. To try again: " + login.command());
     }
     line.ifPresent(secret -> give(login, secret));
     return line.isPresent();
   }
 
   private Optional<String> read(String question) {
-    return session.invocation().frontend().secrets().ask(question).filter(typed -> typed.length > 0).map(typed -> new Password(typed).asInput());
+    return session
+        .invocation()
+        .frontend()
+        .secrets()
+        .ask(question)
+        .filter(typed -> typed.length > 0)
+        .map(typed -> new Password(typed).asInput());
   }
 
   private boolean isInteractive() {

@@ -1,13 +1,13 @@
 package io.cairn.cli.terminal;
 
-import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
 import io.cairn.app.port.UserException;
 import io.cairn.view.terminal.Glyphs;
 import io.cairn.view.terminal.Screen;
 import io.cairn.view.terminal.Style;
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
@@ -49,9 +49,7 @@ public final class Terminal {
    */
   private static boolean isTerminal(int descriptor) {
     try {
-      return new ProcessBuilder("sh", "-c", "test -t " + descriptor).inheritIO()
-              .start()
-              .waitFor()
+      return new ProcessBuilder("sh", "-c", "test -t " + descriptor).inheritIO().start().waitFor()
           == 0;
     } catch (IOException _) {
       return false;

@@ -32,7 +32,8 @@ final class CanonicalSpelling {
   }
 
   private static String ready(String text) {
-    if (text.matches("(?i)(?:tcp|port)[:/ =]+[1-9]\\d{0,4}|[1-9]\\d{0,4}/tcp") && !text.contains("//")) {
+    if (text.matches("(?i)(?:tcp|port)[:/ =]+[1-9]\\d{0,4}|[1-9]\\d{0,4}/tcp")
+        && !text.contains("//")) {
       return text.replaceAll("\\D", "");
     }
     // mysql and mariadb are commands that test the server, and redis:6379 may name a host

@@ -57,7 +57,12 @@ public final class ExportGrammar {
                   "rw, root_squash",
                   "Options for all clients (exports(5)): `ro`, `no_root_squash`, `all_squash`, `anonuid`, `anongid`, `insecure`, `no_wdelay`, `sec=sys`.",
                   "[no_root_squash]"),
- Key.optional("fsid", new Shape.Text(TextRule.FSID), "derived from the names of the cluster and the layer", "The export's ID in its file handles. Set the former one to rename the layer while clients have it mounted.", "7")),
+              Key.optional(
+                  "fsid",
+                  new Shape.Text(TextRule.FSID),
+                  "derived from the names of the cluster and the layer",
+                  "The export's ID in its file handles. Set the former one to rename the layer while clients have it mounted.",
+                  "7")),
           new LayerPage(
               "NFS export",
               """
@@ -106,7 +111,8 @@ public final class ExportGrammar {
               List.of(
                   "SMB shares on different DRBD resources: a node has one smbd.",
                   "A node whose Samba already has shares or users."),
-              STACK.replace("/srv/data", "/srv/data, options: [sync]") + "docs: { type: smb, over: [data, ip], users: [accounting] }\n"),
+              STACK.replace("/srv/data", "/srv/data, options: [sync]")
+                  + "docs: { type: smb, over: [data, ip], users: [accounting] }\n"),
           ExportGrammar::smb);
 
   static final LayerType ISCSI =
@@ -136,7 +142,12 @@ public final class ExportGrammar {
                   "iqn.2003-01.org.linux-iscsi.CLUSTER:LAYER",
                   "The name of the target.",
                   "\"iqn.2026-01.com.example:lun0\""),
- Key.optional("serial", new Shape.Text(TextRule.SERIAL), "derived from the names of the cluster and the layer", "The disk's serial number, from which its WWN is derived. Set the former one to rename the layer.", "a1b2c3d4")),
+              Key.optional(
+                  "serial",
+                  new Shape.Text(TextRule.SERIAL),
+                  "derived from the names of the cluster and the layer",
+                  "The disk's serial number, from which its WWN is derived. Set the former one to rename the layer.",
+                  "a1b2c3d4")),
           new LayerPage(
               "iSCSI target",
               """
@@ -178,7 +189,11 @@ public final class ExportGrammar {
     return new Layer.Export(
         name,
         over,
-        new Share.Nfs(directory(name, layer), clients, FieldValues.texts(layer, "options"), layer.word("fsid").map(Value.Word::text)));
+        new Share.Nfs(
+            directory(name, layer),
+            clients,
+            FieldValues.texts(layer, "options"),
+            layer.word("fsid").map(Value.Word::text)));
   }
 
   private static Subnet client(String text) {
@@ -199,7 +214,8 @@ public final class ExportGrammar {
         new Share.Iscsi(
             layer.word("iqn").map(Value.Word::text),
             FieldValues.texts(layer, "initiators"),
-            layer.word("chap").map(Value.Word::text), layer.word("serial").map(Value.Word::text)));
+            layer.word("chap").map(Value.Word::text),
+            layer.word("serial").map(Value.Word::text)));
   }
 
   private static Share.Directory directory(LayerName name, Value.Fields layer) {

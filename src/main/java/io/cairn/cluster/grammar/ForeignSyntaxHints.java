@@ -2,7 +2,8 @@ package io.cairn.cluster.grammar;
 
 /** Hints for values that are written in another tool's syntax. */
 final class ForeignSyntaxHints {
-  private static final String ONE_RECIPIENT = "For several recipients, use a mailing list, or an alias in /etc/aliases.";
+  private static final String ONE_RECIPIENT =
+      "For several recipients, use a mailing list, or an alias in /etc/aliases.";
 
   private ForeignSyntaxHints() {}
 
@@ -25,13 +26,23 @@ final class ForeignSyntaxHints {
       case NFS_CLIENT -> nfsClient(text);
       case NFS_OPTION -> nfsOption(text);
       case MAIL -> text.matches(".*[,; ].*") ? ONE_RECIPIENT : "";
-      case MODE -> text.matches("[1-7][0-7]{3}") ? "The setuid, setgid and sticky bits are not supported." : text.contains("=") ? "Symbolic modes are not supported." : "";
+      case MODE ->
+          text.matches("[1-7][0-7]{3}")
+              ? "The setuid, setgid and sticky bits are not supported."
+              : text.contains("=") ? "Symbolic modes are not supported." : "";
       case ACCOUNT -> text.contains(":") ? "The group has a key of its own: 'group'." : "";
-      case SMB_USER -> text.startsWith("@") ? "Groups are not supported: list the users." : spaces(text);
+      case SMB_USER ->
+          text.startsWith("@") ? "Groups are not supported: list the users." : spaces(text);
       case INTERFACE, PACKAGE, MOUNT_OPTION, IQN -> spaces(text);
       case EXPORT_PATH -> text.startsWith("/") ? "The path is relative to the mount point." : "";
-      case SSH -> text.matches("[^\\[]*:.*:.*") ? "An IPv6 address needs brackets and quotes, as in \"root@[fd00::5]\"." : "";
-      case NODE_NAME -> text.matches("(?:.*@)?[0-9.]{7,}") ? "Declare the server under 'nodes', and write its name here." : "";
+      case SSH ->
+          text.matches("[^\\[]*:.*:.*")
+              ? "An IPv6 address needs brackets and quotes, as in \"root@[fd00::5]\"."
+              : "";
+      case NODE_NAME ->
+          text.matches("(?:.*@)?[0-9.]{7,}")
+              ? "Declare the server under 'nodes', and write its name here."
+              : "";
       default -> "";
     };
   }
@@ -59,14 +70,17 @@ final class ForeignSyntaxHints {
     if (text.matches("[0-9.]*\\*[.*]*")) {
       return "Write a network in place of the wildcard; 0.0.0.0/0 admits every IPv4 client.";
     }
-    return text.matches("[^:]*[A-Za-z][^:]*") ? "Host names and netgroups are not supported." : spaces(text);
+    return text.matches("[^:]*[A-Za-z][^:]*")
+        ? "Host names and netgroups are not supported."
+        : spaces(text);
   }
 
   private static String nfsOption(String text) {
     return switch (text.replaceFirst("=.*", "")) {
       case "async" -> "With async, a failover loses acknowledged writes.";
       case "fsid" -> "Cairn sets the fsid. To keep that of another server, use the key 'fsid'.";
-      case "crossmnt", "nohide" -> "Each file system needs an export of its own, so that its file handles survive a failover.";
+      case "crossmnt", "nohide" ->
+          "Each file system needs an export of its own, so that its file handles survive a failover.";
       case "sec" -> "Kerberos is not supported.";
       default -> spaces(text);
     };

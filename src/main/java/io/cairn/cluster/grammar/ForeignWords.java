@@ -3,6 +3,7 @@ package io.cairn.cluster.grammar;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+
 /** Corrections for keys and values that other tools have, and for the documented limits. */
 final class ForeignWords {
   private static final String NO_ENCRYPTION =
@@ -16,7 +17,12 @@ final class ForeignWords {
     return Optional.of(
             switch (key + " " + word) {
               case "type luks", "type luks2", "type crypt", "type dm-crypt" -> NO_ENCRYPTION;
-              case "failover auto", "failover pacemaker", "failover true", "failover yes", "failover on" -> "automatic";
+              case "failover auto",
+                  "failover pacemaker",
+                  "failover true",
+                  "failover yes",
+                  "failover on" ->
+                  "automatic";
               case "failover none", "failover false", "failover no", "failover off" -> "manual";
               case "fence sbd", "fence softdog" -> "watchdog";
               // Linux, Documentation/networking/bonding.rst
@@ -38,11 +44,18 @@ final class ForeignWords {
               case "tpm" -> "A TPM is not supported.";
               case "password", "passwd" ->
                   "Leave the password out: the cluster file has no secrets. 'cairn apply' asks for those of fence devices and exports.";
-              case String _ when known.contains("members") && name.matches("(?:bond[-_])?slaves|interfaces|ports") -> "members";
-              case String _ when known.contains("members") && name.matches("miimon|primary|lacp.rate|xmit.*|(?:up|down)delay") ->
+              case String _
+                  when known.contains("members")
+                      && name.matches("(?:bond[-_])?slaves|interfaces|ports") ->
+                  "members";
+              case String _
+                  when known.contains("members")
+                      && name.matches("miimon|primary|lacp.rate|xmit.*|(?:up|down)delay") ->
                   "For further bond options, create the bond yourself, and name it in 'interface'.";
-              case String _ when known.contains("from") && name.matches("src|source|file") -> "from";
-              case String _ when known.contains("users") && name.matches("realm|domain|workgroup") ->
+              case String _ when known.contains("from") && name.matches("src|source|file") ->
+                  "from";
+              case String _
+                  when known.contains("users") && name.matches("realm|domain|workgroup") ->
                   "Active Directory is not supported. List the share's own users in 'users'.";
               case String _ when known.contains("mount") && name.equals("existing") ->
                   "An existing file system cannot be declared. Copy its data to new layers; for a running DRBD pair: cairn adopt";

@@ -73,7 +73,11 @@ public final class FormReader {
       case Shape.Fields(var form) ->
           node instanceof MappingNode mapping
               ? Optional.of(fixed(mapping, form, place))
-              : reject(node, place, "a mapping with the keys " + join(form.names()), asMapping(node, form, place));
+              : reject(
+                  node,
+                  place,
+                  "a mapping with the keys " + join(form.names()),
+                  asMapping(node, form, place));
       case Shape.TextOrFields(var text, var form) ->
           read(node, node instanceof MappingNode ? new Shape.Fields(form) : text, place);
       case Shape.OneOrMore several -> oneOrMore(node, several, place);
@@ -128,7 +132,11 @@ public final class FormReader {
   private Optional<Value.Fields> named(Node node, Shape.Named named, Place place) {
     if (!(node instanceof MappingNode mapping) || mapping.getValue().isEmpty()) {
       boolean isNodeDisks = place.path().matches("nodes\\..*\\.disks");
-      return reject(node, place, named.example(), isNodeDisks ? "name a server's own disks in the 'over' of a layer" : "");
+      return reject(
+          node,
+          place,
+          named.example(),
+          isNodeDisks ? "name a server's own disks in the 'over' of a layer" : "");
     }
     return Optional.of(
         entries(
@@ -172,7 +180,11 @@ public final class FormReader {
 
   private Optional<Value.Several> oneOrMore(Node node, Shape.OneOrMore shape, Place place) {
     List<Node> each = node instanceof SequenceNode sequence ? sequence.getValue() : List.of(node);
-    String wanted = (shape.words().isEmpty() ? "" : join(shape.words()) + ", ") + "a mapping with the keys " + join(shape.form().names()) + ", or a list of these";
+    String wanted =
+        (shape.words().isEmpty() ? "" : join(shape.words()) + ", ")
+            + "a mapping with the keys "
+            + join(shape.form().names())
+            + ", or a list of these";
     List<Value.Fields> all = new ArrayList<>();
     for (Node one : each) {
       if (one instanceof MappingNode mapping) {
@@ -328,7 +340,9 @@ public final class FormReader {
               .correct(spaced.get()));
       return;
     }
-    Optional<String> instead = Optional.ofNullable(form.elsewhere().get(name)).or(() -> ForeignWords.key(name, form.names()));
+    Optional<String> instead =
+        Optional.ofNullable(form.elsewhere().get(name))
+            .or(() -> ForeignWords.key(name, form.names()));
     problems.add(
         problems
             .at(ProblemCode.UNKNOWN_KEY, SourceSpan.of(key))
@@ -364,18 +378,27 @@ public final class FormReader {
   private <T> Optional<T> reject(Node node, Place place, String wanted, String correction) {
     SourceSpan spot = node.getTag().equals(Tag.NULL) ? place.name() : SourceSpan.of(node);
     problems.add(
-        problems.at(ProblemCode.WRONG_SHAPE, spot).saw(ScalarReader.kind(node, place), wanted).correct(correction));
+        problems
+            .at(ProblemCode.WRONG_SHAPE, spot)
+            .saw(ScalarReader.kind(node, place), wanted)
+            .correct(correction));
     return Optional.empty();
   }
 
   /** The correction for a single word in place of a mapping; may be empty. */
   private static String asMapping(Node node, Form form, Place place) {
-    if (!(node instanceof ScalarNode word) || !node.getTag().equals(Tag.STR) || word.getValue().matches(ScalarReader.FLAG)) {
+    if (!(node instanceof ScalarNode word)
+        || !node.getTag().equals(Tag.STR)
+        || word.getValue().matches(ScalarReader.FLAG)) {
       return "";
     }
     String value = word.getValue().matches("[\\w@./-]{1,60}") ? word.getValue() : "...";
     return ForeignWords.value(place.key(), value)
-        .orElseGet(() -> form.required().size() == 1 ? "{ %s: %s }".formatted(form.required().getFirst(), value) : "");
+        .orElseGet(
+            () ->
+                form.required().size() == 1
+                    ? "{ %s: %s }".formatted(form.required().getFirst(), value)
+                    : "");
   }
 
   private static String describe(Key key) {

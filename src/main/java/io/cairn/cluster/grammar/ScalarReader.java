@@ -85,29 +85,48 @@ public final class ScalarReader {
     problems.add(
         problems
             .at(code, word.at())
-            .saw(Problems.quote(word.text()) + " at " + place.path(), rule.noun() + ": " + rule.rule())
+            .saw(
+                Problems.quote(word.text()) + " at " + place.path(),
+                rule.noun() + ": " + rule.rule())
             .because(ForeignSyntaxHints.of(rule, word.text()))
             .correct(TypoSuggestions.meant(word.text(), rule, place.key())));
   }
 
   /** Rules under which "no" cannot be misread: a reference is checked against its declaration. */
   private static final Set<TextRule> LITERAL =
-      EnumSet.of(TextRule.OPENING, TextRule.CONTENT, TextRule.CLUSTER_NAME, TextRule.NODE_NAME, TextRule.NETWORK_NAME, TextRule.LAYER_NAME);
+      EnumSet.of(
+          TextRule.OPENING,
+          TextRule.CONTENT,
+          TextRule.CLUSTER_NAME,
+          TextRule.NODE_NAME,
+          TextRule.NETWORK_NAME,
+          TextRule.LAYER_NAME);
 
   /** Whether an unquoted boolean is meant to turn the key on or off, as in {@code chap: no}. */
   private static boolean isSwitch(Node node, TextRule rule) {
-    return node instanceof ScalarNode scalar && scalar.isPlain() && scalar.getValue().matches(FLAG) && !LITERAL.contains(rule);
+    return node instanceof ScalarNode scalar
+        && scalar.isPlain()
+        && scalar.getValue().matches(FLAG)
+        && !LITERAL.contains(rule);
   }
 
   private <T> Optional<T> notASwitch(Word word, Node node, TextRule rule, Place place) {
     boolean isCommand = rule == TextRule.READY || rule == TextRule.COMMAND;
     problems.add(
         problems
-            .at(node.getTag().equals(Tag.BOOL) ? ProblemCode.UNQUOTED : ProblemCode.BOOLEAN_AS_TEXT, word.at())
-            .saw("the boolean " + word.text() + " at " + place.path(), rule.noun() + ": " + rule.rule())
+            .at(
+                node.getTag().equals(Tag.BOOL) ? ProblemCode.UNQUOTED : ProblemCode.BOOLEAN_AS_TEXT,
+                word.at())
+            .saw(
+                "the boolean " + word.text() + " at " + place.path(),
+                rule.noun() + ": " + rule.rule())
             .correct(
-                (word.text().matches(FALSE) ? "leave '" + place.key() + "' out" : "write " + rule.noun())
-                    + (isCommand ? "" : "; if the name really is '" + word.text() + "', put it in quotes")));
+                (word.text().matches(FALSE)
+                        ? "leave '" + place.key() + "' out"
+                        : "write " + rule.noun())
+                    + (isCommand
+                        ? ""
+                        : "; if the name really is '" + word.text() + "', put it in quotes")));
     return Optional.empty();
   }
 
@@ -117,7 +136,9 @@ public final class ScalarReader {
           TextRule.READY_TIMEOUT,
           TextRule.OPENING,
           TextRule.PORT,
-          TextRule.MODE, TextRule.FSID, TextRule.NUMERIC_OWNER,
+          TextRule.MODE,
+          TextRule.FSID,
+          TextRule.NUMERIC_OWNER,
           TextRule.CLOUD_FLAVOR,
           TextRule.SIZE_OR_ZERO);
 
@@ -150,7 +171,13 @@ public final class ScalarReader {
     String text = word.get().text();
     return choice.later().contains(text)
         ? bad(ProblemCode.NOT_YET, word.get(), place, wanted, "")
-        : bad(code, word.get(), place, wanted, ForeignWords.value(place.key(), text).orElseGet(() -> NearestName.question(text, choice.words())));
+        : bad(
+            code,
+            word.get(),
+            place,
+            wanted,
+            ForeignWords.value(place.key(), text)
+                .orElseGet(() -> NearestName.question(text, choice.words())));
   }
 
   /** A whole number in its range; templates often put it in quotes. */

@@ -260,11 +260,24 @@ public enum TextRule {
       "[A-Za-z0-9_][A-Za-z0-9._-]{0,63}",
       _ -> true),
   // Windows proposes its initiator name
-  CHAP_USER("a user name", "letters, digits and . _ : @ -", "[A-Za-z0-9_][A-Za-z0-9._:@-]*", _ -> true),
-  NFS_CLIENT("an IP address or a network", "as in 10.1.0.7 or 10.1.0.0/24", Patterns.ADDRESS + "(?:/" + Patterns.LENGTH + ")?", ADDRESS::accepts),
+  CHAP_USER(
+      "a user name", "letters, digits and . _ : @ -", "[A-Za-z0-9_][A-Za-z0-9._:@-]*", _ -> true),
+  NFS_CLIENT(
+      "an IP address or a network",
+      "as in 10.1.0.7 or 10.1.0.0/24",
+      Patterns.ADDRESS + "(?:/" + Patterns.LENGTH + ")?",
+      ADDRESS::accepts),
   // exports(5): 0 makes a directory the root of all NFSv4 paths
-  FSID("an fsid", "a number from 1, or a UUID", "[1-9][0-9]{0,8}|[0-9A-Fa-f]{8}(?:-?[0-9A-Fa-f]{4}){3}-?[0-9A-Fa-f]{12}", _ -> true),
-  SERIAL("a serial number", "at most 64 letters, digits, '.', '_' and '-'", "[A-Za-z0-9][A-Za-z0-9._-]{0,63}", _ -> true),
+  FSID(
+      "an fsid",
+      "a number from 1, or a UUID",
+      "[1-9][0-9]{0,8}|[0-9A-Fa-f]{8}(?:-?[0-9A-Fa-f]{4}){3}-?[0-9A-Fa-f]{12}",
+      _ -> true),
+  SERIAL(
+      "a serial number",
+      "at most 64 letters, digits, '.', '_' and '-'",
+      "[A-Za-z0-9][A-Za-z0-9._-]{0,63}",
+      _ -> true),
   EXPORT_PATH(
       "a relative path",
       "a directory below the mount point, as in projects, of letters, digits and . _ + @ -; or . for the whole file system",

@@ -43,7 +43,8 @@ final class TypoSuggestions {
           first(rule, text.replaceFirst("[:\\s-]+", "/").toLowerCase(Locale.ROOT));
       case MOUNT -> first(rule, "/" + text);
       case SMB_USER -> first(rule, text.toLowerCase(Locale.ROOT));
-      case EXPORT_PATH -> text.startsWith("/") ? first(rule, text.replaceFirst(".*/(?=.)", "")) : "";
+      case EXPORT_PATH ->
+          text.startsWith("/") ? first(rule, text.replaceFirst(".*/(?=.)", "")) : "";
       case PERCENT -> first(rule, text + "%");
       case UNIT -> first(rule, service(text));
       case BACKUP_PLACE -> text.contains("://") ? "" : first(rule, "sftp:" + text);
@@ -81,7 +82,9 @@ final class TypoSuggestions {
           MODE,
           COMMAND,
           CLOUD_USER,
-          CHAP_USER, FSID, SERIAL,
+          CHAP_USER,
+          FSID,
+          SERIAL,
           NFS_CLIENT,
           NUMERIC_OWNER,
           NFS_OPTION,

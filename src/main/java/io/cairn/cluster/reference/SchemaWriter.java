@@ -97,7 +97,15 @@ public final class SchemaWriter {
       case Shape.Text(var rule) -> text(rule);
       case Shape.Choice(var words, var _) -> Map.of("enum", words);
       case Shape.Count(var from, var to) ->
-          ordered("type", List.of("integer", "string"), "minimum", from, "maximum", to, "pattern", "^[0-9]{1,9}$");
+          ordered(
+              "type",
+              List.of("integer", "string"),
+              "minimum",
+              from,
+              "maximum",
+              to,
+              "pattern",
+              "^[0-9]{1,9}$");
       case Shape.Flag _ ->
           Map.of(
               "anyOf",
@@ -167,7 +175,8 @@ public final class SchemaWriter {
       case READY, READY_TIMEOUT, OPENING, PORT -> Map.of("anyOf", List.of(port, text));
       case MODE ->
           Map.of("anyOf", List.of(ordered("type", "integer", "minimum", 0, "maximum", 777), text));
-      case CLOUD_FLAVOR, NUMERIC_OWNER, FSID -> Map.of("anyOf", List.of(ordered("type", "integer", "minimum", 0), text));
+      case CLOUD_FLAVOR, NUMERIC_OWNER, FSID ->
+          Map.of("anyOf", List.of(ordered("type", "integer", "minimum", 0), text));
       case SIZE_OR_ZERO -> Map.of("anyOf", List.of(Map.of("const", 0), text));
       default -> text;
     };

@@ -132,18 +132,24 @@ final class AdviceChecks {
 
   private void token(Value.Word url) {
     if (url.text().matches(".*(?:hooks\\.slack\\.com/|hooks/|\\?).+")) {
-      problems.add(problems.at(ProblemCode.TOKEN_IN_URL, url.at())
-          .saw(Problems.quote(url.text()), "")
-          .because("The URL appears in plans, in the journal and on the web page.")
-          .correct("webhook: secret"));
+      problems.add(
+          problems
+              .at(ProblemCode.TOKEN_IN_URL, url.at())
+              .saw(Problems.quote(url.text()), "")
+              .because("The URL appears in plans, in the journal and on the web page.")
+              .correct("webhook: secret"));
     }
   }
 
   private void pathAsCommand(Value.Word ready) {
-    if (ready.text().matches("/(?!(?:usr|s?bin|lib|opt|etc|srv|var|root|home|mnt)/|.*\\.(?:sh|py)$)\\S*")) {
-      problems.add(problems.at(ProblemCode.PATH_AS_COMMAND, ready.at())
-          .saw(Problems.quote(ready.text()) + ", which is run as a program", "")
-          .correct("for an HTTP check: http://:PORT" + ready.text()));
+    if (ready
+        .text()
+        .matches("/(?!(?:usr|s?bin|lib|opt|etc|srv|var|root|home|mnt)/|.*\\.(?:sh|py)$)\\S*")) {
+      problems.add(
+          problems
+              .at(ProblemCode.PATH_AS_COMMAND, ready.at())
+              .saw(Problems.quote(ready.text()) + ", which is run as a program", "")
+              .correct("for an HTTP check: http://:PORT" + ready.text()));
     }
   }
 

@@ -105,7 +105,9 @@ record BondAndVlanChecks(Draft draft, Problems problems) {
                                     "'" + link + "'",
                                     "at most 15 characters, with a dot only before the VLAN ID")
                                 .because(
-                                    "The kernel limits the length, and ifupdown reads a dot as the start of a VLAN ID.").correct("name the plain NIC, or create the VLAN yourself with a short name, and name that in 'interface' without 'vlan'")));
+                                    "The kernel limits the length, and ifupdown reads a dot as the start of a VLAN ID.")
+                                .correct(
+                                    "name the plain NIC, or create the VLAN yourself with a short name, and name that in 'interface' without 'vlan'")));
   }
 
   /** A NIC gets the largest MTU of its VLANs, which its untagged frames and other VLANs inherit. */

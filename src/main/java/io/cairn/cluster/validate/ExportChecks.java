@@ -1,6 +1,5 @@
 package io.cairn.cluster.validate;
 
-import io.cairn.graph.Share;
 import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.DraftStack;
 import io.cairn.cluster.grammar.ExportGrammar;
@@ -8,6 +7,7 @@ import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.diagnostic.ProblemCode;
+import io.cairn.graph.Share;
 import io.cairn.graph.net.Subnet;
 import java.util.HashMap;
 import java.util.List;
@@ -176,7 +176,10 @@ final class ExportChecks {
       String setting = option.text().replaceAll("^no_|^in|=.*", "").replaceFirst("^ro$", "rw");
       String other = bySetting.computeIfAbsent(setting, _ -> option.text());
       if (!other.equals(option.text())) {
-        problems.add(problems.at(ProblemCode.EXPORT_OPTIONS, option.at()).saw("'%s' and '%s'".formatted(other, option.text()), "one of them"));
+        problems.add(
+            problems
+                .at(ProblemCode.EXPORT_OPTIONS, option.at())
+                .saw("'%s' and '%s'".formatted(other, option.text()), "one of them"));
       }
     }
   }
@@ -187,12 +190,22 @@ final class ExportChecks {
    */
   private void uniqueIdentity(String name, Value.Fields layer, String protocol) {
     String cluster = draft.file().word("cluster").map(Value.Word::text).orElse("");
-    String digits = layer.word("fsid").or(() -> layer.word("serial")).map(Value.Word::text)
-        .orElseGet(() -> Share.defaultIdentity(cluster, name)).toLowerCase(Locale.ROOT).replaceAll("[^0-9a-f]", "");
+    String digits =
+        layer
+            .word("fsid")
+            .or(() -> layer.word("serial"))
+            .map(Value.Word::text)
+            .orElseGet(() -> Share.defaultIdentity(cluster, name))
+            .toLowerCase(Locale.ROOT)
+            .replaceAll("[^0-9a-f]", "");
     if (protocol.equals("nfs")) {
       unique(name, layer, "fsid", digits);
     } else if (protocol.equals("iscsi")) {
-      unique(name, layer, "WWN (the hexadecimal digits of 'serial')", (digits + "0".repeat(25)).substring(0, 25));
+      unique(
+          name,
+          layer,
+          "WWN (the hexadecimal digits of 'serial')",
+          (digits + "0".repeat(25)).substring(0, 25));
     }
   }
 }

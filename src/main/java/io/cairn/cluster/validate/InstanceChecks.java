@@ -28,7 +28,9 @@ final class InstanceChecks {
                               "'" + name + "' to be provisioned, with 'disks' or 'flavor'",
                               "'provider', or only 'ssh' for an existing server")
                           .correct(
-node.omits("ssh") ? "provider: { openstack: { cloud: shop, image: debian-13, flavor: m1.medium } }" : "leave these keys out, and name the server's disks in the 'over' of a layer"));
+                              node.omits("ssh")
+                                  ? "provider: { openstack: { cloud: shop, image: debian-13, flavor: m1.medium } }"
+                                  : "leave these keys out, and name the server's disks in the 'over' of a layer"));
                 }
               });
     }

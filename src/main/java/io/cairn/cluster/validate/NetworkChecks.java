@@ -76,7 +76,11 @@ final class NetworkChecks {
     draft
         .subnet(network)
         // IPv6 routers are usually known by their link-local address (RFC 4861, 8)
-        .filter(subnet -> subnet.address().isIpv4() || address.isIpv4() || !address.value().isLinkLocalAddress())
+        .filter(
+            subnet ->
+                subnet.address().isIpv4()
+                    || address.isIpv4()
+                    || !address.value().isLinkLocalAddress())
         .ifPresent(subnet -> new HostAddressRules(problems).in(subnet, address, network, gateway));
   }
 

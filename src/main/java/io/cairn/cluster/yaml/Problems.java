@@ -25,7 +25,8 @@ public final class Problems {
       Pattern.compile("(https?://[^\\s/:]{1,200}:)(\\S{1,200})(?=@)");
 
   private static final Pattern SECRET =
-      Pattern.compile("(\\bpassw(?:or)?d: +|hooks\\.slack\\.com/|https?://\\S{1,200}?(?:hooks/|[?&]\\w*(?:token|key|auth|sig)=))(\"[^\"\\r\\n]*\"|'[^'\\r\\n]*'|[^\\s,}\"']+)");
+      Pattern.compile(
+          "(\\bpassw(?:or)?d: +|hooks\\.slack\\.com/|https?://\\S{1,200}?(?:hooks/|[?&]\\w*(?:token|key|auth|sig)=))(\"[^\"\\r\\n]*\"|'[^'\\r\\n]*'|[^\\s,}\"']+)");
 
   private final String file;
   private final List<String> lines;

@@ -32,7 +32,8 @@ record AddressFacts(boolean isThere, String unitState, boolean enabled, String r
             .orElse("")
             .lines()
             .filter(line -> !line.startsWith(AddressKeeper.LINE))
-            // the kernel lists, but does not use, an IPv6 address that another host has (RFC 4862, 5.4.5)
+            // the kernel lists, but does not use, an IPv6 address that another host has (RFC 4862,
+            // 5.4.5)
             .filter(line -> !line.contains(" dadfailed "))
             .toList();
     String[] unit = lines.isEmpty() ? new String[0] : lines.getFirst().split(" ");

@@ -34,7 +34,10 @@ final class AddressUnit {
   static String check(Layer.Address layer, NodeName node, Cluster cluster) {
     return """
         [ -n "$(ip -oneline address show dev %2$s to %1$s%3$s 2> /dev/null)" ] || { echo '%1$s is not on %2$s' >&2; exit 1; }"""
-        .formatted(layer.address().address(), device(layer, node, cluster), layer.address().address().isIpv4() ? "" : " -dadfailed");
+        .formatted(
+            layer.address().address(),
+            device(layer, node, cluster),
+            layer.address().address().isIpv4() ? "" : " -dadfailed");
   }
 
   /** The address and interface in an existing unit file, in the same form. */
@@ -74,10 +77,14 @@ final class AddressUnit {
     return ManagedFile.whole(Units.path(name(layer, cluster)), text);
   }
 
-  /** Linux deletes all IPv4 addresses of a subnet with the first one (net/ipv4/devinet.c, __inet_del_ifa). */
+  /**
+   * Linux deletes all IPv4 addresses of a subnet with the first one (net/ipv4/devinet.c,
+   * __inet_del_ifa).
+   */
   private static String keepOthers(Layer.Address layer, NodeName node, Cluster cluster) {
     return layer.address().address().isIpv4()
-        ? "ExecStop=-/sbin/sysctl --quiet net/ipv4/conf/%s/promote_secondaries=1\n".formatted(device(layer, node, cluster))
+        ? "ExecStop=-/sbin/sysctl --quiet net/ipv4/conf/%s/promote_secondaries=1\n"
+            .formatted(device(layer, node, cluster))
         : "";
   }
 
@@ -92,8 +99,10 @@ final class AddressUnit {
   }
 
   // Clients wait for this, and arping(8) counts in whole seconds. So the two duplicate address
-  // probes (one may get lost) overlap, and the unit does not wait for the gratuitous ARPs. There are five,
-  // as in IPaddr2 (arp_count): a router that misses them all may keep the old MAC address for hours.
+  // probes (one may get lost) overlap, and the unit does not wait for the gratuitous ARPs. There
+  // are five,
+  // as in IPaddr2 (arp_count): a router that misses them all may keep the old MAC address for
+  // hours.
   private static String start(Layer.Address layer, NodeName node, Cluster cluster) {
     String address = layer.address().address().toString();
     String device = device(layer, node, cluster);

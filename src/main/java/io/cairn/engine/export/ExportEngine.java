@@ -159,7 +159,10 @@ public final class ExportEngine implements Activatable, Workload, Monitored {
 
   @Override
   public List<Finding> check(Cluster cluster) {
-    return Stream.concat(ExportRules.sharedFileSystems(cluster).stream(), ExportServer.all(cluster).stream().flatMap(LostWrites::findings)).toList();
+    return Stream.concat(
+            ExportRules.sharedFileSystems(cluster).stream(),
+            ExportServer.all(cluster).stream().flatMap(LostWrites::findings))
+        .toList();
   }
 
   @Override

@@ -1,7 +1,5 @@
 package io.cairn.engine.export;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Command;
@@ -19,6 +17,8 @@ import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The planner for one server on one node. */
 record ExportPlanner(ExportServer server, NodeName node, Context context) {
@@ -64,16 +64,18 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
       return Optional.empty();
     }
     List<IdentityChange> changes = IdentityChange.on(node, server, context);
-    String why = Stream.concat(Stream.of("its files are not as declared"), changes.stream().map(IdentityChange::words)).collect(Collectors.joining("; "));
+    String why =
+        Stream.concat(
+                Stream.of("its files are not as declared"),
+                changes.stream().map(IdentityChange::words))
+            .collect(Collectors.joining("; "));
     boolean isNew = facts.file(server.script()).isMissing();
     Step.Builder step =
         Step.layer(server.first().name(), "configure", node)
             .says(
                 "Configure " + server.words(),
-                changed.isEmpty()
-                    ? "it starts independently of its data"
-                    : why)
-.effect(changes.isEmpty() ? Effect.SAFE : Effect.DISRUPTIVE)
+                changed.isEmpty() ? "it starts independently of its data" : why)
+            .effect(changes.isEmpty() ? Effect.SAFE : Effect.DISRUPTIVE)
             .mark(isNew ? PlanSymbol.CREATE : PlanSymbol.CHANGE)
             .needs(Condition.node("packages", node))
             .provides(configured());
@@ -93,7 +95,9 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
   }
 
   private Guard hasNoSession(LayerName target) {
-    return Guard.that("no initiator is logged in to " + target, "! %s | grep -F 'session %s '".formatted(server.run("sessions"), target));
+    return Guard.that(
+        "no initiator is logged in to " + target,
+        "! %s | grep -F 'session %s '".formatted(server.run("sessions"), target));
   }
 
   private void writes(Step.Builder step, List<ManagedFile> files) {

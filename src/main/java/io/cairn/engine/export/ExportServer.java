@@ -4,7 +4,6 @@ import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
-import io.cairn.graph.Sha256;
 import io.cairn.graph.Share;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -108,7 +107,10 @@ record ExportServer(List<Layer.Export> exports, Cluster cluster) {
   }
 
   String identity(Layer.Export export) {
-    return export.share().identity().orElseGet(() -> Share.defaultIdentity(cluster.name().text(), export.name().text()));
+    return export
+        .share()
+        .identity()
+        .orElseGet(() -> Share.defaultIdentity(cluster.name().text(), export.name().text()));
   }
 
   /** The logins of all exports; a user of several SMB shares has one password. */

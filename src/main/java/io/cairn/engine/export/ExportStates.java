@@ -1,6 +1,5 @@
 package io.cairn.engine.export;
 
-import java.util.stream.Stream;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
@@ -14,6 +13,7 @@ import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The states and findings of one server's exports. */
 record ExportStates(ExportServer server, Context context) {
@@ -80,12 +80,19 @@ record ExportStates(ExportServer server, Context context) {
 
   /** The findings that a plan does not repair. */
   List<Finding> findings() {
-    return server.nodes().stream().flatMap(node -> Stream.concat(foreign(node).stream(), swaps(node))).toList();
+    return server.nodes().stream()
+        .flatMap(node -> Stream.concat(foreign(node).stream(), swaps(node)))
+        .toList();
   }
 
   private Stream<Finding> swaps(NodeName node) {
     return IdentityChange.on(node, server, context).stream()
-        .flatMap(change -> context.facts(node).flatMap(facts -> change.refusal(node, ExportFacts.of(server, facts))).stream());
+        .flatMap(
+            change ->
+                context
+                    .facts(node)
+                    .flatMap(facts -> change.refusal(node, ExportFacts.of(server, facts)))
+                    .stream());
   }
 
   private Optional<Finding> foreign(NodeName node) {

@@ -29,7 +29,8 @@ record IscsiServer(ExportServer server) implements Protocol {
 
   /**
    * The node must not assemble an array, activate a volume group or scan a Btrfs that an initiator
-   * has put into its LUN, nor do so in a snapshot. Their rules follow this one, and all test the signature that blkid found.
+   * has put into its LUN, nor do so in a snapshot. Their rules follow this one, and all test the
+   * signature that blkid found.
    */
   private String rule(Layer.Export export) {
     Layer volume = server.storage(export);

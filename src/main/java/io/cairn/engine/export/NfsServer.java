@@ -1,7 +1,5 @@
 package io.cairn.engine.export;
 
-import java.util.stream.Stream;
-import io.cairn.graph.net.Subnet;
 import io.cairn.engine.Context;
 import io.cairn.engine.Requirements;
 import io.cairn.engine.step.ManagedFile;
@@ -9,9 +7,11 @@ import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.Share;
 import io.cairn.graph.net.IpAddress;
+import io.cairn.graph.net.Subnet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The kernel's NFS server, run by the distribution's units. */
 record NfsServer(ExportServer server) implements Protocol {
@@ -52,7 +52,8 @@ record NfsServer(ExportServer server) implements Protocol {
   /** With a fixed fsid, file handles do not depend on a device number (exports(5)). */
   private String line(Layer.Export export) {
     List<String> options =
-        new ArrayList<>(List.of("rw", "sync", "no_subtree_check", "fsid=" + server.identity(export)));
+        new ArrayList<>(
+            List.of("rw", "sync", "no_subtree_check", "fsid=" + server.identity(export)));
     options.addAll(share(export).options());
     return share(export).clients().stream()
         .flatMap(NfsServer::networks)
@@ -60,12 +61,17 @@ record NfsServer(ExportServer server) implements Protocol {
         .collect(Collectors.joining("", path(export), "\n"));
   }
 
-  /** With the prefix length 0, mountd admits nobody (nfs-utils 2.8.3, support/export/client.c, init_netmask4). */
+  /**
+   * With the prefix length 0, mountd admits nobody (nfs-utils 2.8.3, support/export/client.c,
+   * init_netmask4).
+   */
   private static Stream<String> networks(Subnet client) {
     if (client.prefix() > 0) {
       return Stream.of(client.toString());
     }
-    return client.address().isIpv4() ? Stream.of("0.0.0.0/1", "128.0.0.0/1") : Stream.of("::/1", "8000::/1");
+    return client.address().isIpv4()
+        ? Stream.of("0.0.0.0/1", "128.0.0.0/1")
+        : Stream.of("::/1", "8000::/1");
   }
 
   // The package's unit exports before it starts the threads, and stops them before it unexports.

@@ -199,8 +199,10 @@ record FileSystemGuards(Layer.FileSystem layer, NodeName node, DevicePath device
   /** A mount would hide nothing of the administrator's. */
   Guard hidesNothing() {
     return WelcomePages.mayBeIn(layer)
-        ? Guard.that(layer.mount() + " has at most a web server's welcome page",
-            "path=%s; [ ! -e \"$path\" ] || { [ -d \"$path\" ] && [ ! -L \"$path\" ] && %s; }".formatted(layer.mount(), WelcomePages.ONLY))
+        ? Guard.that(
+            layer.mount() + " has at most a web server's welcome page",
+            "path=%s; [ ! -e \"$path\" ] || { [ -d \"$path\" ] && [ ! -L \"$path\" ] && %s; }"
+                .formatted(layer.mount(), WelcomePages.ONLY))
         : isEmptyDirectory();
   }
 }

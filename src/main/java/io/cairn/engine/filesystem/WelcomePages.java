@@ -1,7 +1,10 @@
 package io.cairn.engine.filesystem;
 
 import io.cairn.graph.Layer;
-/** The pages that the postinst scripts of Debian's nginx-common and apache2 copy into /var/www/html. */
+
+/**
+ * The pages that the postinst scripts of Debian's nginx-common and apache2 copy into /var/www/html.
+ */
 final class WelcomePages {
   private WelcomePages() {}
 
@@ -9,7 +12,10 @@ final class WelcomePages {
     return layer.mount().matches("/var/www(?:/html)?");
   }
 
-  /** Shell that succeeds if the directory {@code $path} has nothing but unchanged copies, which a mount may hide. */
+  /**
+   * Shell that succeeds if the directory {@code $path} has nothing but unchanged copies, which a
+   * mount may hide.
+   */
   static final String ONLY =
       """
       [ -z "$(find "$path" -mindepth 1 ! \\( -path /var/www/html -type d \\) ! \\( -type f \\( \

@@ -138,22 +138,37 @@ public final class FirewallEngine implements Engine {
 
   @Override
   public List<Finding> check(Context context) {
-    return context.onEachNode(node -> context.cluster().firewall().stream()
-        .flatMap(rules -> context.facts(node).stream().flatMap(facts -> Stream.concat(bypass(node, facts, rules).stream(), closedTunnels(node, facts, rules))))
-        .toList());
+    return context.onEachNode(
+        node ->
+            context.cluster().firewall().stream()
+                .flatMap(
+                    rules ->
+                        context.facts(node).stream()
+                            .flatMap(
+                                facts ->
+                                    Stream.concat(
+                                        bypass(node, facts, rules).stream(),
+                                        closedTunnels(node, facts, rules))))
+                .toList());
   }
 
   /** Only before the first rules: a VPN client has another port after each start. */
   private static Stream<Finding> closedTunnels(NodeName node, NodeFacts facts, Firewall firewall) {
-    return FirewallFacts.of(facts).tunnels()
+    return FirewallFacts.of(facts)
+        .tunnels()
         .filter(_ -> facts.file(Ruleset.RULES).isMissing())
-        .filter(tunnel -> firewall.open().stream().noneMatch(open -> open.includes(tunnel.transport(), tunnel.port())))
-        .map(tunnel -> Finding.error(Code.FW_TUNNEL_CLOSED)
-            .at(Location.of(node))
-            .saw("a VPN on port " + tunnel, "its port in 'firewall'")
-            .because(
-                "An established tunnel keeps working until it is idle, so the rollback would not notice a lock-out.",
-                "List the port, as in 'firewall: [51820/udp]'. To close it nevertheless, write '51820/udp from 127.0.0.1'."));
+        .filter(
+            tunnel ->
+                firewall.open().stream()
+                    .noneMatch(open -> open.includes(tunnel.transport(), tunnel.port())))
+        .map(
+            tunnel ->
+                Finding.error(Code.FW_TUNNEL_CLOSED)
+                    .at(Location.of(node))
+                    .saw("a VPN on port " + tunnel, "its port in 'firewall'")
+                    .because(
+                        "An established tunnel keeps working until it is idle, so the rollback would not notice a lock-out.",
+                        "List the port, as in 'firewall: [51820/udp]'. To close it nevertheless, write '51820/udp from 127.0.0.1'."));
   }
 
   private static Optional<Finding> bypass(NodeName node, NodeFacts facts, Firewall firewall) {

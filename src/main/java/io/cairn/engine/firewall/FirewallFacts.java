@@ -108,8 +108,13 @@ record FirewallFacts(
 
   /** The listeners of VPNs. WireGuard's socket belongs to the kernel, and so has no program. */
   Stream<Listener> tunnels() {
-    return listening.stream().filter(it -> it.program().matches("openvpn|tincd|wireguard-go|charon.*")
-        || (hasWireguard && it.program().isEmpty() && it.transport() == FirewallPorts.Transport.UDP));
+    return listening.stream()
+        .filter(
+            it ->
+                it.program().matches("openvpn|tincd|wireguard-go|charon.*")
+                    || (hasWireguard
+                        && it.program().isEmpty()
+                        && it.transport() == FirewallPorts.Transport.UDP));
   }
 
   boolean isForwarded(Listener listener) {

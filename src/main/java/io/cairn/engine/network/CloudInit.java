@@ -1,7 +1,11 @@
 package io.cairn.engine.network;
 
 import io.cairn.engine.step.ManagedFile;
-/** Keeps cloud-init from writing its network file again at a boot (docs.cloud-init.io, "Disabling network configuration"). */
+
+/**
+ * Keeps cloud-init from writing its network file again at a boot (docs.cloud-init.io, "Disabling
+ * network configuration").
+ */
 final class CloudInit {
   static final String PATH = "/etc/cloud/cloud.cfg.d/99-cairn-network.cfg";
   static final String TEXT = ManagedFile.HEADER + "network: {config: disabled}\n";

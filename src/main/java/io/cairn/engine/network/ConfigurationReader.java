@@ -61,7 +61,9 @@ record ConfigurationReader(
 
   private SequencedMap<String, String> ofIfupdown() {
     return files.entrySet().stream()
-        .filter(file -> file.getKey().startsWith("/etc/network/") || file.getKey().equals(CloudInit.PATH))
+        .filter(
+            file ->
+                file.getKey().startsWith("/etc/network/") || file.getKey().equals(CloudInit.PATH))
         .collect(
             Collectors.toMap(
                 Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first, LinkedHashMap::new));

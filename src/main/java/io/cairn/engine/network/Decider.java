@@ -160,7 +160,11 @@ final class Decider {
   private boolean isForgotten(Configuration config) {
     boolean foreign = facts.foreign().containsKey(wanted.carrier().text());
     // wg-quick or OpenVPN creates a tunnel, and gives it its address
-    boolean isTunnel = facts.link(wanted.carrier().text()).filter(link -> link.kind().matches("wireguard|tun|ovpn.*")).isPresent();
+    boolean isTunnel =
+        facts
+            .link(wanted.carrier().text())
+            .filter(link -> link.kind().matches("wireguard|tun|ovpn.*"))
+            .isPresent();
     return !foreign && !isTunnel && !config.names(wanted.carrier().text());
   }
 

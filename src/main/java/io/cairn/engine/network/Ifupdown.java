@@ -51,9 +51,11 @@ record Ifupdown(SequencedMap<String, String> files) implements Configuration {
   // ifquery reads the whole file before it answers, and fails on a line it does not understand
   @Override
   public ManagedFile file(String path, String text) {
-    ManagedFile file = new ManagedFile(path, "0644", new ManagedFile.Content.Whole(text), List.of());
-    return path.equals(CloudInit.PATH) ? file : file
-        .checkedBy("ifquery", "--list", "--interfaces", ManagedFile.CANDIDATE);
+    ManagedFile file =
+        new ManagedFile(path, "0644", new ManagedFile.Content.Whole(text), List.of());
+    return path.equals(CloudInit.PATH)
+        ? file
+        : file.checkedBy("ifquery", "--list", "--interfaces", ManagedFile.CANDIDATE);
   }
 
   @Override

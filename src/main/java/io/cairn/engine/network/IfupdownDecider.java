@@ -137,8 +137,8 @@ final class IfupdownDecider {
       changed = changed.with(file.path(), file.without(device.name()));
     }
     if (CloudInit.hasWritten(from.path())) {
- changed = changed.with(CloudInit.PATH, CloudInit.TEXT);
-}
+      changed = changed.with(CloudInit.PATH, CloudInit.TEXT);
+    }
     return asked.takenOver(withOwn(changed.withDirectory(), text));
   }
 

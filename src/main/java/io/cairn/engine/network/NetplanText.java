@@ -15,7 +15,6 @@ final class NetplanText {
   /** Marks a file whose definitions were taken over from another; they are never regenerated. */
   static final String TAKEN_OVER = "# taken over from ";
 
-
   static final Text YES = Text.of("true");
   private static final Text NO = Text.of("false");
 

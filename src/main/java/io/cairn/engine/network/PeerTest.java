@@ -1,6 +1,5 @@
 package io.cairn.engine.network;
 
-import java.util.stream.Stream;
 import io.cairn.engine.step.Guard;
 import io.cairn.graph.NetworkName;
 import io.cairn.graph.NodeName;
@@ -9,6 +8,7 @@ import io.cairn.graph.net.Subnet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The test, before a change is confirmed, that the switches carry a network's frames. A switch
@@ -46,9 +46,17 @@ record PeerTest(List<NodeVerdict> verdicts) {
   /** A VLAN has the MTU of its NIC, which a provider's VLAN may not carry. */
   private int inherited(NetworkName network) {
     return verdicts.stream()
-        .flatMap(node -> node.wanted().stream().filter(one -> one.network().equals(network))
-            .flatMap(one -> Stream.concat(Stream.of(one.nic().text()), one.interfaces().stream()).flatMap(name -> node.decider(one).facts().link(name).stream())))
-        .filter(Link::exists).mapToInt(Link::mtu).reduce(ETHERNET, Math::min);
+        .flatMap(
+            node ->
+                node.wanted().stream()
+                    .filter(one -> one.network().equals(network))
+                    .flatMap(
+                        one ->
+                            Stream.concat(Stream.of(one.nic().text()), one.interfaces().stream())
+                                .flatMap(name -> node.decider(one).facts().link(name).stream())))
+        .filter(Link::exists)
+        .mapToInt(Link::mtu)
+        .reduce(ETHERNET, Math::min);
   }
 
   private static Optional<IpAddress> ready(

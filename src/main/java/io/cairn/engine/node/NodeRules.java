@@ -211,7 +211,8 @@ final class NodeRules {
       Optional<String> wanted =
           seen.flatMap(_ -> HostNames.address(cluster.node(name), cluster.node(node)))
               .map(IpAddress::toString);
-      if (wanted.isPresent() && !wanted.equals(seen.flatMap(IpAddress::parse).map(IpAddress::toString))) {
+      if (wanted.isPresent()
+          && !wanted.equals(seen.flatMap(IpAddress::parse).map(IpAddress::toString))) {
         findings.add(elsewhere(node, name, seen.orElseThrow(), wanted.get()));
       }
     }

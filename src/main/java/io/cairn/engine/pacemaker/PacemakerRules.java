@@ -35,7 +35,12 @@ record PacemakerRules(Context context, Members members) {
   private List<Finding> on(NodeName node) {
     Optional<PacemakerFacts> found = seen(node);
     if (found.isEmpty()) {
-      return context.facts(node).filter(_ -> context.pendingHandOver().isEmpty()).flatMap(facts -> ForeignCluster.on(node, facts)).stream().toList();
+      return context
+          .facts(node)
+          .filter(_ -> context.pendingHandOver().isEmpty())
+          .flatMap(facts -> ForeignCluster.on(node, facts))
+          .stream()
+          .toList();
     }
     PacemakerFacts seen = found.get();
     if (!seen.isUp()) {

@@ -1,6 +1,5 @@
 package io.cairn.engine.service;
 
-import java.util.stream.Collectors;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
@@ -13,6 +12,7 @@ import io.cairn.graph.NodeName;
 import io.cairn.shell.Shell;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Keeps a node from starting a PostgreSQL cluster that was upgraded on another node; see
@@ -39,7 +39,10 @@ final class PostgresqlGuard {
             .filter(layer -> layer.unit().equals("postgresql.service"))
             .map(layer -> "[Unit]\nAfter=" + ServiceUnit.below(layer, cluster) + "\n")
             .collect(Collectors.joining());
-    return List.of(SCRIPT, ManagedFile.whole(DROP_IN, order + "[Service]\nExecStartPre=/bin/sh " + SCRIPT.path() + " %I\n"));
+    return List.of(
+        SCRIPT,
+        ManagedFile.whole(
+            DROP_IN, order + "[Service]\nExecStartPre=/bin/sh " + SCRIPT.path() + " %I\n"));
   }
 
   static boolean isOn(NodeName node, Cluster cluster) {

@@ -119,7 +119,9 @@ public final class ServiceEngine implements Activatable, Workload, NodeLifecycle
 
   @Override
   public Optional<Finding> startObstacle(Layer layer, NodeName node, Context context) {
-    return new PostgresqlClusters(service(layer), context).finding(node).or(() -> new MajorVersions(service(layer), context).finding(node));
+    return new PostgresqlClusters(service(layer), context)
+        .finding(node)
+        .or(() -> new MajorVersions(service(layer), context).finding(node));
   }
 
   @Override

@@ -64,10 +64,17 @@ public record CibPrimitive(
         .map(Integer::valueOf);
   }
 
-  /** Whether a parameter makes the agent start anything else than Debian's unit does. Some serve only its monitor. */
+  /**
+   * Whether a parameter makes the agent start anything else than Debian's unit does. Some serve
+   * only its monitor.
+   */
   private boolean hasSettings() {
-    return !parameters.entrySet().stream().map(it -> it.getKey() + "=" + it.getValue())
-        .allMatch(it -> it.matches("configfile=/etc/(apache2|nginx)/\\1\\.conf|httpd=/usr/sbin/(?:apache2|nginx)|envfiles=/etc/apache2/envvars|(?:status\\w+|test\\w+|client)=.*"));
+    return !parameters.entrySet().stream()
+        .map(it -> it.getKey() + "=" + it.getValue())
+        .allMatch(
+            it ->
+                it.matches(
+                    "configfile=/etc/(apache2|nginx)/\\1\\.conf|httpd=/usr/sbin/(?:apache2|nginx)|envfiles=/etc/apache2/envvars|(?:status\\w+|test\\w+|client)=.*"));
   }
 
   /** The parameter names are those of the agents' meta-data (resource-agents, drbd-utils). */

@@ -33,7 +33,12 @@ import java.util.Set;
  * @param values the keys of the layer, as they were read from the cluster file
  */
 public record Explanation(
-    Cluster cluster, Layer layer, Purpose purpose, Engines engines, Optional<LiveState> live, Map<String, String> values) {
+    Cluster cluster,
+    Layer layer,
+    Purpose purpose,
+    Engines engines,
+    Optional<LiveState> live,
+    Map<String, String> values) {
   /**
    * The description of a layer type.
    *
@@ -54,7 +59,8 @@ public record Explanation(
 
   /** The explanation of the live state. */
   public static Explanation of(LiveState live, Layer layer, Purpose purpose, Engines engines) {
-    return new Explanation(live.status().cluster(), layer, purpose, engines, Optional.of(live), Map.of());
+    return new Explanation(
+        live.status().cluster(), layer, purpose, engines, Optional.of(live), Map.of());
   }
 
   public Explanation withValues(Map<String, String> read) {

@@ -38,7 +38,11 @@ record LayerCommands(Layer layer, Cluster cluster, Engines engines) {
             "cairn destroy " + name + " --destroy " + name,
             layer.isExisting()
                 ? "removes Cairn's layers over it, and leaves " + name + " unchanged"
-                : layer instanceof Layer.Service || layer instanceof Layer.Export || layer instanceof Layer.Address ? "removes it and all layers over it, and keeps the data below" : "removes it, its data and all layers over it"));
+                : layer instanceof Layer.Service
+                        || layer instanceof Layer.Export
+                        || layer instanceof Layer.Address
+                    ? "removes it and all layers over it, and keeps the data below"
+                    : "removes it, its data and all layers over it"));
     return uses;
   }
 

@@ -1,11 +1,11 @@
 package io.cairn.view.status;
 
 import io.cairn.diagnostic.Code;
-import io.cairn.engine.Health;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.AdminStates;
 import io.cairn.engine.Context;
 import io.cairn.engine.Engine;
+import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.UnansweredProbes;
@@ -88,16 +88,34 @@ public record Status(
 
   /** The status in which a standby is healthy if only its turn in a rolling upgrade is missing. */
   public Status duringUpgrade() {
-    return new Status(cluster, selection, observed, layers.stream().map(Status::duringUpgrade).toList(), aspects, findings);
+    return new Status(
+        cluster,
+        selection,
+        observed,
+        layers.stream().map(Status::duringUpgrade).toList(),
+        aspects,
+        findings);
   }
 
   private static LayerState duringUpgrade(LayerState state) {
     boolean isOnlyOlder =
         state.health() == Health.DEGRADED
             && state.findings().stream().anyMatch(it -> it.is(Code.SERVICE_OLDER_VERSION))
-            && state.findings().stream().allMatch(it -> it.is(Code.SERVICE_OLDER_VERSION) || it.is(Code.SERVICE_PACKAGES_DIFFER) || it.is(Code.SERVICE_CONFIGURATION_DIFFERS));
+            && state.findings().stream()
+                .allMatch(
+                    it ->
+                        it.is(Code.SERVICE_OLDER_VERSION)
+                            || it.is(Code.SERVICE_PACKAGES_DIFFER)
+                            || it.is(Code.SERVICE_CONFIGURATION_DIFFERS));
     return isOnlyOlder
-        ? new LayerState(state.layer(), state.node(), Health.OK, state.activity(), state.detail(), state.sync(), state.findings())
+        ? new LayerState(
+            state.layer(),
+            state.node(),
+            Health.OK,
+            state.activity(),
+            state.detail(),
+            state.fill(),
+            state.findings())
         : state;
   }
 

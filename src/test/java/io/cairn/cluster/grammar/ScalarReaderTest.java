@@ -1,16 +1,17 @@
 package io.cairn.cluster.grammar;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
-import org.junit.jupiter.params.ParameterizedTest;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.SourceSpan;
+import io.cairn.cluster.yaml.Value;
+import io.cairn.cluster.yaml.YamlDocument;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import io.cairn.cluster.yaml.Value;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import io.cairn.cluster.yaml.YamlDocument;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Walks all keys of the grammar with the values that people type by mistake. */
@@ -20,7 +21,11 @@ final class ScalarReaderTest {
 
   private static Node yaml(String value) {
     String text = "key: " + value;
-    return ((MappingNode) new YamlDocument(text, new Problems("cluster.yaml", text)).root().orElseThrow()).getValue().getFirst().getValueNode();
+    return ((MappingNode)
+            new YamlDocument(text, new Problems("cluster.yaml", text)).root().orElseThrow())
+        .getValue()
+        .getFirst()
+        .getValueNode();
   }
 
   private static Stream<Shape> leaves(Form form) {
@@ -36,30 +41,47 @@ final class ScalarReaderTest {
       case Shape.OneOrMore(var form, _) -> leaves(form);
       case Shape.OfType(var types) -> types.stream().flatMap(type -> leaves(type.form()));
       case Shape.ListOf(var rule) -> Stream.of(new Shape.Text(rule));
-      case Shape.Text _, Shape.Choice _, Shape.Count _, Shape.Flag _, Shape.Over _ -> Stream.of(shape);
+      case Shape.Text _, Shape.Choice _, Shape.Count _, Shape.Flag _, Shape.Over _ ->
+          Stream.of(shape);
     };
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"yes", "no", "On", "OFF"})
   void onlyNamesAndContentsTakeABooleanAsText(String word) {
-    assertThat(leaves(Grammar.FILE)
-            .flatMap(shape -> shape instanceof Shape.Text(var rule) ? Stream.of(rule) : Stream.empty())
-            .filter(rule -> reader.text(yaml(word), rule, PLACE).isPresent() || reader.texts(yaml(word), rule, PLACE).isPresent()))
-        .containsOnly(TextRule.OPENING, TextRule.CONTENT, TextRule.CLUSTER_NAME, TextRule.NODE_NAME, TextRule.NETWORK_NAME, TextRule.LAYER_NAME);
+    assertThat(
+            leaves(Grammar.FILE)
+                .flatMap(
+                    shape ->
+                        shape instanceof Shape.Text(var rule) ? Stream.of(rule) : Stream.empty())
+                .filter(
+                    rule ->
+                        reader.text(yaml(word), rule, PLACE).isPresent()
+                            || reader.texts(yaml(word), rule, PLACE).isPresent()))
+        .containsOnly(
+            TextRule.OPENING,
+            TextRule.CONTENT,
+            TextRule.CLUSTER_NAME,
+            TextRule.NODE_NAME,
+            TextRule.NETWORK_NAME,
+            TextRule.LAYER_NAME);
     assertThat(reader.text(yaml("'" + word + "'"), TextRule.CHAP_USER, PLACE)).isPresent();
   }
 
   @Test
   void everyNumberMayBeInQuotes() {
-    assertThat(leaves(Grammar.FILE).filter(Shape.Count.class::isInstance).map(Shape.Count.class::cast))
+    assertThat(
+            leaves(Grammar.FILE).filter(Shape.Count.class::isInstance).map(Shape.Count.class::cast))
         .isNotEmpty()
         .allMatch(count -> reader.count(yaml("'" + count.to() + "'"), count, PLACE).isPresent())
-        .noneMatch(count -> reader.count(yaml("'" + (count.to() + 1L) + "'"), count, PLACE).isPresent());
+        .noneMatch(
+            count -> reader.count(yaml("'" + (count.to() + 1L) + "'"), count, PLACE).isPresent());
   }
 
   @ParameterizedTest
-  @CsvSource(textBlock = """
+  @CsvSource(
+      textBlock =
+          """
       READY, http, http://
       READY, http:8080/health, http://:8080/health
       READY, 8080/health, http://:8080/health
@@ -78,6 +100,7 @@ final class ScalarReaderTest {
       MODE, 0o640, 0640
       """)
   void readsAValueAsItIsMeant(TextRule rule, String typed, String read) {
-    assertThat(reader.text(yaml(typed), rule, PLACE).map(Value.Word::text).orElse("refused")).isEqualTo(read);
+    assertThat(reader.text(yaml(typed), rule, PLACE).map(Value.Word::text).orElse("refused"))
+        .isEqualTo(read);
   }
 }

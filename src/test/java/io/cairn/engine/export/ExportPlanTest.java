@@ -1,8 +1,5 @@
 package io.cairn.engine.export;
 
-import io.cairn.graph.Cluster;
-import io.cairn.engine.step.Effect;
-import io.cairn.graph.Layer;
 import static io.cairn.engine.export.FileServer.DOCS;
 import static io.cairn.engine.export.FileServer.HOME;
 import static io.cairn.engine.export.FileServer.LUN;
@@ -12,7 +9,10 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.Stack;
+import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import java.util.List;
 import java.util.stream.Stream;
@@ -186,7 +186,9 @@ final class ExportPlanTest {
     assertThat(new ExportEngine().check(server.stack().context())).isEmpty();
     assertThat(server.plan().getFirst().effect()).isEqualTo(Effect.DISRUPTIVE);
     server.replies("n1", "unit active", "ours yes", "session lun0 iqn.a");
-    assertThat(new ExportEngine().check(server.stack().context())).extracting(Finding::code).containsExactly("EXPORT-05");
+    assertThat(new ExportEngine().check(server.stack().context()))
+        .extracting(Finding::code)
+        .containsExactly("EXPORT-05");
   }
 
   @Test
@@ -194,7 +196,9 @@ final class ExportPlanTest {
     String before = "a-1: { type: lv, over: store, size: 1G }\n" + LUN.replace("disk", "a-1");
     String after = before.replace("a-1", "b-22").replace("1G", "1G, was: a-1");
 
-    assertThat(FileServer.of(after).running(before).plan()).extracting(Step::effect).containsOnly(Effect.SAFE);
+    assertThat(FileServer.of(after).running(before).plan())
+        .extracting(Step::effect)
+        .containsOnly(Effect.SAFE);
   }
 
   @Test
@@ -204,20 +208,28 @@ final class ExportPlanTest {
     String kept = renamed.replace("{", step.why().replaceFirst(".*'(fsid: .*)'", "{ $1,"));
 
     assertThat(step.effect()).isEqualTo(Effect.DISRUPTIVE);
-    assertThat(FileServer.of(kept).running(HOME).plan()).extracting(Step::effect).containsOnly(Effect.SAFE);
+    assertThat(FileServer.of(kept).running(HOME).plan())
+        .extracting(Step::effect)
+        .containsOnly(Effect.SAFE);
   }
 
   @Test
   void protocolAGetsAWarningAndAFailoverNamesTheInitiators() {
-    Stack stack = Stack.of("""
+    Stack stack =
+        Stack.of(
+            """
         r0: { type: drbd, over: /dev/vdb, nodes: [n1, n2], prefer: n1, protocol: A }
         store: { type: vg, over: r0 }
         disk: { type: lv, over: store, size: 1G }
         ip: { type: vip, over: r0, network: lan, address: 10.1.0.30/24 }
-        """ + LUN);
+        """
+                + LUN);
     Cluster cluster = stack.context().cluster();
 
-    assertThat(new ExportEngine().check(cluster)).extracting(Finding::code).containsExactly("EXPORT-06");
-    assertThat(LostWrites.initiatorWarning((Layer.Drbd) stack.layer("r0"), cluster).orElseThrow()).contains("iqn.2026-01.com.example:a");
+    assertThat(new ExportEngine().check(cluster))
+        .extracting(Finding::code)
+        .containsExactly("EXPORT-06");
+    assertThat(LostWrites.initiatorWarning((Layer.Drbd) stack.layer("r0"), cluster).orElseThrow())
+        .contains("iqn.2026-01.com.example:a");
   }
 }

@@ -1,19 +1,23 @@
 package io.cairn.engine.filesystem;
 
-import java.nio.file.Path;
-import io.cairn.engine.ScratchRoot;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cairn.engine.ScratchRoot;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 final class WelcomePagesTest {
   @Test
   void onlyAnUnchangedCopyMayBeHidden(@TempDir Path directory) {
-    String script = """
+    String script =
+        """
         mount -t tmpfs none /usr/share; mount -t tmpfs none /var; mkdir -p /usr/share/nginx/html /var/www/html
         echo welcome | tee /usr/share/nginx/html/index.html > /var/www/html/index.nginx-debian.html
         look() { for path in /var/www /var/www/html; do if %s; then echo hidden; else echo kept; fi; done; }
         look; echo mine >> /var/www/html/index.nginx-debian.html; look""";
 
-    assertThat(new ScratchRoot(directory).run(script.formatted(WelcomePages.ONLY)).lines()).containsExactly("hidden", "hidden", "kept", "kept");
+    assertThat(new ScratchRoot(directory).run(script.formatted(WelcomePages.ONLY)).lines())
+        .containsExactly("hidden", "hidden", "kept", "kept");
   }
 }

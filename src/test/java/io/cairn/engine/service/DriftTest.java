@@ -1,10 +1,9 @@
 package io.cairn.engine.service;
 
-import io.cairn.engine.Context;
-import io.cairn.diagnostic.Finding;
-import io.cairn.view.status.Status;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.diagnostic.Finding;
+import io.cairn.engine.Context;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.ScratchRoot;
@@ -14,6 +13,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
+import io.cairn.view.status.Status;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -98,11 +98,19 @@ final class DriftTest {
     node("n2", ":").installed("mariadb-server", "1:10.11.6-0+deb12u1");
     Context context = stack.context();
     ServiceEngine engine = new ServiceEngine();
-    Status status = new Status(context.cluster(), context.observed(), engine.states(context), List.of(), List.of());
+    Status status =
+        new Status(
+            context.cluster(), context.observed(), engine.states(context), List.of(), List.of());
 
-    assertThat(status.layers()).extracting(LayerState::health).containsExactly(Health.DEGRADED, Health.OK);
-    assertThat(status.duringUpgrade().layers()).extracting(LayerState::health).containsOnly(Health.OK);
-    assertThat(engine.startObstacle(stack.layer("db"), new NodeName("n1"), context)).map(Finding::code).hasValue("SERVICE-09");
+    assertThat(status.layers())
+        .extracting(LayerState::health)
+        .containsExactly(Health.DEGRADED, Health.OK);
+    assertThat(status.duringUpgrade().layers())
+        .extracting(LayerState::health)
+        .containsOnly(Health.OK);
+    assertThat(engine.startObstacle(stack.layer("db"), new NodeName("n1"), context))
+        .map(Finding::code)
+        .hasValue("SERVICE-09");
   }
 
   @Test

@@ -184,7 +184,8 @@ public final class DrbdRules {
                     .saw("settings that neither the package nor Cairn wrote", "the package's file")
                     .because(
                         "Other resources may depend on these settings, and Cairn would overwrite the file.",
-                        "If they are no longer needed, empty the file; drbdadm fails without it:\n  cp %1$s /root/ && echo 'global { usage-count no; } common { }' > %1$s".formatted(DrbdPaths.GLOBAL)));
+                        "If they are no longer needed, empty the file; drbdadm fails without it:\n  cp %1$s /root/ && echo 'global { usage-count no; } common { }' > %1$s"
+                            .formatted(DrbdPaths.GLOBAL)));
   }
 
   private static Optional<Finding> includes(NodeName node, DrbdFacts facts) {
