@@ -77,7 +77,7 @@ public final class Context {
   /** The reason why these steps may not run: a pending hand-over, or a stopped or paused layer. */
   public Optional<Finding> obstacle(List<Step> steps) {
     return pendingHandOver()
-        .flatMap(it -> it.obstacle(steps))
+        .flatMap(it -> it.obstacle(steps, this))
         .or(() -> new AdminStates(this).obstacle(steps));
   }
 

@@ -17,7 +17,7 @@ public interface HandOver extends Engine {
   List<Finding> objections(List<Step> steps, Context context);
 
   /** The error for steps that are not those of the hand-over, while that is pending. */
-  Optional<Finding> obstacle(List<Step> steps);
+  Optional<Finding> obstacle(List<Step> steps, Context context);
 
   /** The other engines' steps, ordered among those of the hand-over. */
   List<Step> around(List<Step> steps, Context context);

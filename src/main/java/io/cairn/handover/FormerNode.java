@@ -88,6 +88,10 @@ record FormerNode(NodeName name, ForeignServer server) {
             .anyMatch(file -> !file.isOurs() && file.resources().contains(resource.name().text()));
   }
 
+  boolean isDisconnected() {
+    return server.drbd().resources().values().stream().flatMap(resource -> server.state(resource).stream()).anyMatch(state -> state.connection().matches("StandAlone|WFConnection"));
+  }
+
   boolean freezesWithoutPeer(Layer.Drbd resource) {
     return Optional.ofNullable(server.drbd().resources().get(resource.name().text()))
         .filter(it -> server.state(it).isPresent())

@@ -62,8 +62,8 @@ public final class HandOverEngine implements HandOver {
   }
 
   @Override
-  public Optional<Finding> obstacle(List<Step> steps) {
-    return steps.isEmpty() || steps.stream().anyMatch(HandOverPlanner::isOwn)
+  public Optional<Finding> obstacle(List<Step> steps, Context context) {
+    return isStuck(context) || steps.isEmpty() || steps.stream().anyMatch(HandOverPlanner::isOwn)
         ? Optional.empty()
         : Optional.of(
             Finding.error(Code.ADOPT_NOT_HANDED_OVER)
@@ -96,5 +96,10 @@ public final class HandOverEngine implements HandOver {
                 "cairn apply");
     return new NodeState(
         node.name(), "hand-over", Health.DEGRADED, "not finished", List.of(finding));
+  }
+
+  /** With a dead node or a split brain, the hand-over can go on only after 'failover' or 'resolve'. */
+  private static boolean isStuck(Context context) {
+    return FormerNode.hasBegun(context) && FormerNode.all(context).stream().anyMatch(FormerNode::isDisconnected);
   }
 }

@@ -38,7 +38,7 @@ record PacemakerRules(Context context, Members members) {
       return context
           .facts(node)
           .filter(_ -> context.pendingHandOver().isEmpty())
-          .flatMap(facts -> ForeignCluster.on(node, facts))
+          .flatMap(facts -> OtherCluster.on(node, facts))
           .stream()
           .toList();
     }

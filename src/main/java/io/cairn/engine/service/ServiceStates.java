@@ -86,6 +86,9 @@ record ServiceStates(Layer.Service layer, Context context) {
               layer.unit(),
               findings);
     }
+    if (context.isAdopting() && seen.unitState().equals("inactive")) {
+      return state(node, Health.ABSENT, Activity.idle("not handed over"), "a resource agent may run the service without its unit", findings);
+    }
     return switch (seen.unitState()) {
       case "activating", "reloading" ->
           state(node, Health.BUSY, Activity.inUse("starting"), layer.unit(), findings);

@@ -281,7 +281,7 @@ class NodeEngineTest {
         .containsExactly(
             tuple(
                 "NODE-06",
-                "Ubuntu has it in a package beside the kernel:\n  apt-get install linux-modules-extra-$(uname -r)"),
+                "Ubuntu has it in a package beside the kernel; linux-generic brings it for later kernels:\n  apt-get install linux-modules-extra-$(uname -r) linux-generic"),
             tuple(
                 "NODE-06",
                 "Ubuntu's generic kernel has it. Install it and restart:\n  apt-get install linux-generic && systemctl reboot"));

@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds a cluster that the setup of Corosync and Pacemaker would stop. */
-final class ForeignCluster {
+final class OtherCluster {
   /** Debian's own corosync.conf has one node, on the loopback address. */
   private static final Pattern MEMBER =
       Pattern.compile("(?m)^\\s*(?:ring0_addr|bindnetaddr|memberaddr):\\s*+(?!127\\.)(\\S+)");
 
-  private ForeignCluster() {}
+  private OtherCluster() {}
 
   static Optional<Finding> on(NodeName node, NodeFacts facts) {
     PacemakerFacts seen = PacemakerFacts.of(facts);
