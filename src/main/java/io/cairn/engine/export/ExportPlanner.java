@@ -85,13 +85,21 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
               "the node has no exports of its own",
               "! { %s\n} | grep .".formatted(server.protocol().foreignExports())));
     }
-    changes.forEach(change -> change.formerLayer().map(this::hasNoSession).ifPresent(step::guard));
+    guardSessions(step);
+    if (!changes.isEmpty() && !context.activeOn(server.first()).contains(node)) {
+      // only the active node sees the sessions
+      context.activeOn(server.first()).forEach(active -> step.needs(new ExportPlanner(server, active, context).configured()));
+    }
     step.runs(stopUnlessOurs());
     writes(step, changed);
     for (Layer.Export export : server.exports()) {
       step.needs(context.belowReady(export, node)).provides(Condition.ready(export.name(), node));
     }
     return Optional.of(step.build());
+  }
+
+  private void guardSessions(Step.Builder step) {
+    IdentityChange.on(node, server, context).forEach(change -> change.formerLayer().map(this::hasNoSession).ifPresent(step::guard));
   }
 
   private Guard hasNoSession(LayerName target) {
@@ -145,6 +153,7 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
                     .formatted(server.run("needs_restart")))
             .says("Reload " + server.words(), "it runs with a former configuration")
             .mark(PlanSymbol.CHANGE);
+    guardSessions(step);
     server.exports().forEach(export -> step.provides(Condition.active(export.name(), node)));
     return step.build();
   }

@@ -87,10 +87,10 @@ serve() {
   [ "$(cat "$group/enable")" = 1 ] || echo 1 > "$group/enable"
 }
 
-# A target that was left half-made is created again.
+# A target that was left half-made, or has another serial number, is created again.
 note_kept() {
   if [ "$(cat "$created/$1" "$fabric/$3/tpgt_1/enable" 2> /dev/null)" = "$3 $2 $portal
-1" ]; then kept="$kept $1"; fi
+1" ] && [ "$(sed 's/.*: //' "$backstores/$1/wwn/vpd_unit_serial")" = "$4" ]; then kept="$kept $1"; fi
 }
 
 remove_others() { # NAMES
