@@ -79,7 +79,8 @@ final class FileSystemCommands {
    * unmounted.
    */
   static Command seal(Layer.FileSystem layer) {
-    return Command.exec("chattr", "+i", "--", layer.mount());
+    Command seal = Command.exec("chattr", "+i", "--", layer.mount());
+    return WelcomePages.mayBeIn(layer) ? Command.script(WelcomePages.deletion(layer) + seal.toShell()) : seal;
   }
 
   /** Mounts the file system. */
@@ -123,7 +124,7 @@ final class FileSystemCommands {
                 """
                 if [ -d @mountPoint@ ]; then
                   chattr -i -- @mountPoint@
-                  rmdir -- @mountPoint@
+                  @deletePages@rmdir -- @mountPoint@
                 fi
                 systemctl disable --quiet --no-reload -- @unit@ 2>/dev/null || true
                 rm --force -- @unitFile@ @marker@
@@ -131,6 +132,7 @@ final class FileSystemCommands {
                 systemctl reset-failed -- @unit@ 2>/dev/null || true""")
             .with("mountPoint", layer.mount())
             .with("unit", unit(layer))
+            .withShell("deletePages", WelcomePages.deletion(layer))
             .with("unitFile", Units.path(unit(layer)))
             .with("marker", begun(layer).path())
             .text());

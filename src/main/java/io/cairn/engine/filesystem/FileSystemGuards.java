@@ -189,7 +189,7 @@ record FileSystemGuards(Layer.FileSystem layer, NodeName node, DevicePath device
   }
 
   /** The mount point is an empty directory, or does not exist. */
-  Guard isEmptyDirectory() {
+  private Guard isEmptyDirectory() {
     return Guard.that(
         layer.mount() + " is an empty directory, or does not exist",
         "path=%1$s; [ ! -e \"$path\" ] || { [ -d \"$path\" ] && [ ! -L \"$path\" ] && [ -z \"$(ls -A -- \"$path\")\" ]; }"

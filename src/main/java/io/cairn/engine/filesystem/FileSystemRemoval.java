@@ -140,7 +140,7 @@ final class FileSystemRemoval {
         .says("Remove mount point " + layer.mount() + " and its mount unit", "they still exist")
         .mark(PlanSymbol.DESTROY)
         .guard(guards.isNotMounted())
-        .guard(guards.isEmptyDirectory())
+        .guard(guards.hidesNothing())
         .runs(
             new FstrimTimer(node, context.cluster()).end(layer, facts.node(), context::mayDestroy))
         .runs(FileSystemCommands.remove(layer))
