@@ -72,7 +72,8 @@ at_place() (
       [!0]*'already locked'*) awaited='another backup to unlock the repository' ;;
       # sshd drops connections while many clients log in, and since OpenSSH 9.8 for at least 15 s after a few failed logins,
       # such as those before the key was authorized (sshd_config(5), MaxStartups and PerSourcePenalties).
-      [!0]*kex_exchange_identification* | [!0]*'the next login succeeded') awaited='the SSH server to accept connections' ;;
+      [!0]*'Connection closed by '*' port '* | [!0]*'Connection reset by '*' port '* | [!0]*'the next login succeeded')
+        awaited='the SSH server to accept connections' ;;
       *) break ;;
     esac
     [ $waited -lt 12 ] || break
