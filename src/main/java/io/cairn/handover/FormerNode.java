@@ -89,7 +89,9 @@ record FormerNode(NodeName name, ForeignServer server) {
   }
 
   boolean isDisconnected() {
-    return server.drbd().resources().values().stream().flatMap(resource -> server.state(resource).stream()).anyMatch(state -> state.connection().matches("StandAlone|WFConnection"));
+    return server.drbd().resources().values().stream()
+        .flatMap(resource -> server.state(resource).stream())
+        .anyMatch(state -> state.connection().matches("StandAlone|WFConnection"));
   }
 
   boolean freezesWithoutPeer(Layer.Drbd resource) {

@@ -98,8 +98,11 @@ public final class HandOverEngine implements HandOver {
         node.name(), "hand-over", Health.DEGRADED, "not finished", List.of(finding));
   }
 
-  /** With a dead node or a split brain, the hand-over can go on only after 'failover' or 'resolve'. */
+  /**
+   * With a dead node or a split brain, the hand-over can go on only after 'failover' or 'resolve'.
+   */
   private static boolean isStuck(Context context) {
-    return FormerNode.hasBegun(context) && FormerNode.all(context).stream().anyMatch(FormerNode::isDisconnected);
+    return FormerNode.hasBegun(context)
+        && FormerNode.all(context).stream().anyMatch(FormerNode::isDisconnected);
   }
 }

@@ -88,7 +88,9 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
     guardSessions(step);
     if (!changes.isEmpty() && !context.activeOn(server.first()).contains(node)) {
       // only the active node sees the sessions
-      context.activeOn(server.first()).forEach(active -> step.needs(new ExportPlanner(server, active, context).configured()));
+      context
+          .activeOn(server.first())
+          .forEach(active -> step.needs(new ExportPlanner(server, active, context).configured()));
     }
     step.runs(stopUnlessOurs());
     writes(step, changed);
@@ -99,7 +101,8 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
   }
 
   private void guardSessions(Step.Builder step) {
-    IdentityChange.on(node, server, context).forEach(change -> change.formerLayer().map(this::hasNoSession).ifPresent(step::guard));
+    IdentityChange.on(node, server, context)
+        .forEach(change -> change.formerLayer().map(this::hasNoSession).ifPresent(step::guard));
   }
 
   private Guard hasNoSession(LayerName target) {

@@ -96,7 +96,10 @@ record IdentityChange(Layer.Export export, String words, Optional<LayerName> for
       return Optional.of(
           "%s would serve %s in place of %s".formatted(target, device, line.group(2)));
     }
-    if (isSameTarget && isSameSerial && !line.group(1).equals(export.name().text()) && !export.share().users().isEmpty()) {
+    if (isSameTarget
+        && isSameSerial
+        && !line.group(1).equals(export.name().text())
+        && !export.share().users().isEmpty()) {
       return Optional.of("the CHAP secret must be set again: cairn password " + export.name());
     }
     if (!isSameTarget) {

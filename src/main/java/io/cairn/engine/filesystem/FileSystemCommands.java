@@ -80,7 +80,9 @@ final class FileSystemCommands {
    */
   static Command seal(Layer.FileSystem layer) {
     Command seal = Command.exec("chattr", "+i", "--", layer.mount());
-    return WelcomePages.mayBeIn(layer) ? Command.script(WelcomePages.deletion(layer) + seal.toShell()) : seal;
+    return WelcomePages.mayBeIn(layer)
+        ? Command.script(WelcomePages.deletion(layer) + seal.toShell())
+        : seal;
   }
 
   /** Mounts the file system. */

@@ -22,10 +22,14 @@ final class WelcomePages {
       -exec cmp -s {} /usr/share/nginx/html/index.html \\; -o -exec cmp -s {} /usr/share/apache2/default-site/index.html \\; \
       \\) \\) -print -quit 2>&1)" ]""";
 
-  /** A line of shell that deletes such copies from the unmounted directory; empty for other mount points. */
+  /**
+   * A line of shell that deletes such copies from the unmounted directory; empty for other mount
+   * points.
+   */
   static String deletion(Layer.FileSystem layer) {
     return mayBeIn(layer)
-        ? "path=%s; if ! mountpoint --quiet -- \"$path\" && %s; then find \"$path\" -xdev -mindepth 1 -delete; fi\n".formatted(layer.mount(), ONLY)
+        ? "path=%s; if ! mountpoint --quiet -- \"$path\" && %s; then find \"$path\" -xdev -mindepth 1 -delete; fi\n"
+            .formatted(layer.mount(), ONLY)
         : "";
   }
 }

@@ -10,19 +10,18 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds a standby whose packages are too old for the data that the active node writes. */
 record MajorVersions(Layer.Service layer, Context context) {
-  /**
-   * After the epoch (deb-version(7)), the first two of at least three numbers, as in MariaDB
-   * 10.11.6 and Redis 7.2.4; otherwise the first number.
-   */
-  private static final Pattern MAJOR =
-      Pattern.compile("(?:\\d+:)?(\\d{1,9})(?:\\.(\\d{1,9})\\.\\d)?");
+  /** The first two numbers after the epoch (deb-version(7)). */
+  private static final Pattern NUMBERS = Pattern.compile("(?:\\d+:)?(\\d{1,9})(?:\\.(\\d{1,9}))?");
+
+  /** Their data format can change with the second number, as from MariaDB 10.6 to 10.11. */
+  private static final Pattern TWO_NUMBERS =
+      Pattern.compile("(?:mariadb|mysql|redis|valkey)(?:-.*)?");
 
   /**
    * Only a node that serves clients is a reference, so a failed upgrade can be moved back. Major
@@ -57,24 +56,22 @@ record MajorVersions(Layer.Service layer, Context context) {
   private Stream<String> older(NodeName node, NodeName active) {
     Drift drift = new Drift(layer, context);
     Map<String, String> newer = drift.versions(active);
-    return new TreeMap<>(drift.versions(node))
-        .entrySet().stream()
-            .filter(
-                here ->
-                    Arrays.compare(
-                            major(here.getValue()), major(newer.getOrDefault(here.getKey(), "")))
-                        < 0)
-            .map(
-                here ->
-                    "%s is %s here and %s on %s"
-                        .formatted(
-                            here.getKey(), here.getValue(), newer.get(here.getKey()), active));
+    Map<String, String> here = drift.versions(node);
+    return here.keySet().stream()
+        .sorted()
+        .filter(name -> layer.packages().contains(name) || name.endsWith("-server"))
+        .filter(name -> Arrays.compare(major(name, here), major(name, newer)) < 0)
+        .map(
+            name ->
+                "%s is %s here and %s on %s"
+                    .formatted(name, here.get(name), newer.get(name), active));
   }
 
-  private static int[] major(String version) {
-    Matcher found = MAJOR.matcher(version);
+  private static int[] major(String name, Map<String, String> versions) {
+    Matcher found = NUMBERS.matcher(versions.getOrDefault(name, ""));
     return found.lookingAt()
         ? Stream.of(found.group(1), found.group(2))
+            .limit(TWO_NUMBERS.matcher(name).matches() ? 2 : 1)
             .filter(Objects::nonNull)
             .mapToInt(Integer::parseInt)
             .toArray()

@@ -87,7 +87,12 @@ record ServiceStates(Layer.Service layer, Context context) {
               findings);
     }
     if (context.isAdopting() && seen.unitState().equals("inactive")) {
-      return state(node, Health.ABSENT, Activity.idle("not handed over"), "a resource agent may run the service without its unit", findings);
+      return state(
+          node,
+          Health.ABSENT,
+          Activity.idle("not handed over"),
+          "a resource agent may run the service without its unit",
+          findings);
     }
     return switch (seen.unitState()) {
       case "activating", "reloading" ->

@@ -157,7 +157,10 @@ final class Interpreter {
                         ? Stream.empty()
                         : Stream.of("--lab"))
                 .toArray(String[]::new));
-    return cairn.typed().map(line -> Program.atTerminal(expand(line).replace("\\n", "\n") + "\n", argv)).orElse(argv);
+    return cairn
+        .typed()
+        .map(line -> Program.atTerminal(expand(line).replace("\\n", "\n") + "\n", argv))
+        .orElse(argv);
   }
 
   private void install(List<String> nodes, Path script) throws IOException {
