@@ -214,7 +214,7 @@ supervise() { # PROC_DRBD BLOCKED_DIR TICK_SECONDS IO WAIT SUSPENDED_IO SUSPENDE
       progress) progress "$detail" ;;
       done) all_taken=yes; forget_worker "$detail" ;;
       # the empty line tells Cairn that the node is alive
-      tick) progress ''; check_workers; start_timer ;;
+      tick) progress ''; check_workers; [ -z "$workers" ] || start_timer ;;
     esac
   done
   print_frames "$@"

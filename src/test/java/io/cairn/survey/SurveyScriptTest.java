@@ -304,7 +304,7 @@ final class SurveyScriptTest {
                 .formatted(ticks(), prelude, script.textWithPreviews(boot)));
     Process shell = new ProcessBuilder("sh", "-c", "sh \"$0\" 3>&1 | cat", file.toString()).start();
     String said = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(shell.getErrorStream()).isEmpty();
+    assertThat(shell.getErrorStream()).hasContent("");
     return script.read(new Reply(0, said, ""));
   }
 }
