@@ -306,7 +306,7 @@ record SharedAddress(Layer.Address layer, Context context) {
   }
 
   private LayerState state(NodeName node, List<NodeName> holders) {
-    String address = layer.address().address().toString();
+    String address = layer.address().address().shortText();
     Optional<AddressFacts> seen = context.facts(node).map(facts -> AddressFacts.of(layer, facts));
     if (seen.isEmpty()) {
       return state(node, Health.UNKNOWN, Activity.UNKNOWN, "the node does not answer");

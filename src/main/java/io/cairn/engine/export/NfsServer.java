@@ -130,7 +130,7 @@ record NfsServer(ExportServer server) implements Protocol {
   @Override
   public String location(Layer.Export export) {
     IpAddress address = server.cluster().addressOf(export).address().address();
-    return (address.isIpv4() ? address : "[" + address + "]") + ":" + path(export);
+    return (address.isIpv4() ? address : "[" + address.shortText() + "]") + ":" + path(export);
   }
 
   @Override

@@ -67,7 +67,7 @@ final class HostsPlanner {
   }
 
   private static Guard resolves(Cluster cluster, NodeName self) {
-    String wanted = HostNames.address(cluster.node(self)).map(IpAddress::toString).orElse("");
+    String wanted = HostNames.address(cluster.node(self)).map(IpAddress::shortText).orElse("");
     // ahostsv4 and not hosts: the latter prefers IPv6 lines, which other files may have
     String family = wanted.contains(":") ? "ahostsv6" : "ahostsv4";
     return wanted.isEmpty()

@@ -1,11 +1,14 @@
 package io.cairn.graph.net;
 
+import java.util.Comparator;
+import java.util.regex.Pattern;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.Optional;
 
 /** A literal IPv4 or IPv6 address; never a name, so nothing is ever looked up. */
 public record IpAddress(InetAddress value) {
+  private static final Pattern ZEROS = Pattern.compile("(?:^|:)(0(?::0)+)(?::|$)");
   /** Parses a literal address; empty for anything else. */
   public static Optional<IpAddress> parse(String text) {
     try {
@@ -35,6 +38,18 @@ public record IpAddress(InetAddress value) {
     return value.getAddress().length * 8;
   }
 
+  /** As the system's tools print it: the first longest run of zero groups is "::" (RFC 5952). */
+  public String shortText() {
+    String text = toString();
+    return ZEROS
+        .matcher(text)
+        .results()
+        .max(Comparator.comparing(run -> run.group(1).length()))
+        .map(run -> text.substring(0, run.start()) + "::" + text.substring(run.end()))
+        .orElse(text);
+  }
+
+  /** With all eight groups of an IPv6 address, as in the files that the nodes already have. */
   @Override
   public String toString() {
     return value.getHostAddress();
