@@ -61,12 +61,16 @@ public sealed interface Share {
   }
 
   /**
-   * An NFSv4 export.
+   * An NFS export.
    *
    * @param options options of exports(5) beyond the defaults
    */
   record Nfs(
-      Directory directory, List<Subnet> clients, List<String> options, Optional<String> identity)
+      Directory directory,
+      List<Subnet> clients,
+      List<String> options,
+      Optional<String> identity,
+      boolean hasVersion3)
       implements Share {
     public Nfs {
       clients = List.copyOf(clients);

@@ -58,6 +58,12 @@ public final class ExportGrammar {
                   "Options for all clients (exports(5)): `ro`, `no_root_squash`, `all_squash`, `anonuid`, `anongid`, `insecure`, `no_wdelay`, `sec=sys`.",
                   "[no_root_squash]"),
               Key.optional(
+                  "versions",
+                  new Shape.ListOf(TextRule.NFS_VERSION),
+                  "[4]",
+                  "`[3, 4]` adds NFSv3. The same for all NFS exports.",
+                  "[3, 4]"),
+              Key.optional(
                   "fsid",
                   new Shape.Text(TextRule.FSID),
                   "derived from the names of the cluster and the layer",
@@ -66,7 +72,7 @@ public final class ExportGrammar {
           new LayerPage(
               "NFS export",
               """
-              A directory that the kernel's NFS server exports by NFSv4. File handles and locks survive a
+              A directory that the kernel's NFS server exports by NFSv4, and optionally NFSv3. File handles and locks survive a
               failover: see\s"""
                   + Manual.EXPORTS.file()
                   + ".",
@@ -193,7 +199,8 @@ public final class ExportGrammar {
             directory(name, layer),
             clients,
             FieldValues.texts(layer, "options"),
-            layer.word("fsid").map(Value.Word::text)));
+            layer.word("fsid").map(Value.Word::text),
+            listsVersion(layer, "3")));
   }
 
   private static Subnet client(String text) {
@@ -226,5 +233,9 @@ public final class ExportGrammar {
   /** The exported directory relative to the mount point, without a final slash. */
   public static String path(String name, Value.Fields layer) {
     return layer.word("path").map(word -> word.text().replaceFirst("/$", "")).orElse(name);
+  }
+
+  public static boolean listsVersion(Value.Fields layer, String version) {
+    return FieldValues.texts(layer, "versions").contains(version);
   }
 }

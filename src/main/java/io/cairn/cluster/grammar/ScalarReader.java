@@ -137,6 +137,7 @@ public final class ScalarReader {
           TextRule.OPENING,
           TextRule.PORT,
           TextRule.MODE,
+          TextRule.NFS_VERSION,
           TextRule.FSID,
           TextRule.NUMERIC_OWNER,
           TextRule.CLOUD_FLAVOR,

@@ -278,6 +278,7 @@ public enum TextRule {
       "at most 64 letters, digits, '.', '_' and '-'",
       "[A-Za-z0-9][A-Za-z0-9._-]{0,63}",
       _ -> true),
+  NFS_VERSION("an NFS version", "3, or 4 for 4.0 to 4.2", "[34]", _ -> true),
   EXPORT_PATH(
       "a relative path",
       "a directory below the mount point, as in projects, of letters, digits and . _ + @ -; or . for the whole file system",

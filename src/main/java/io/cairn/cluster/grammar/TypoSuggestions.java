@@ -83,6 +83,7 @@ final class TypoSuggestions {
           COMMAND,
           CLOUD_USER,
           CHAP_USER,
+          NFS_VERSION,
           FSID,
           SERIAL,
           NFS_CLIENT,

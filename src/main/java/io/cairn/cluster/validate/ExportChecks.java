@@ -4,6 +4,7 @@ import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.DraftStack;
 import io.cairn.cluster.grammar.ExportGrammar;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
+import io.cairn.cluster.yaml.Problem;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.diagnostic.ProblemCode;
@@ -81,6 +82,7 @@ final class ExportChecks {
             name, layer, "directory", storage.getFirst() + "/" + ExportGrammar.path(name, layer));
         layer.words("clients").ifPresent(clients -> clients.all().forEach(this::wholeNetwork));
         layer.words("options").ifPresent(this::consistent);
+        versions(name, layer);
       }
       case "smb" -> {
         unique(name, layer, "share name", name.toLowerCase(Locale.ROOT));
@@ -206,6 +208,31 @@ final class ExportChecks {
           layer,
           "WWN (the hexadecimal digits of 'serial')",
           (digits + "0".repeat(25)).substring(0, 25));
+    }
+  }
+
+  private void versions(String name, Value.Fields layer) {
+    String first = firstOfProtocol.getOrDefault("nfs", name);
+    boolean hasVersion3 = ExportGrammar.listsVersion(layer, "3");
+    Problem problem = problems.at(ProblemCode.EXPORT_SERVER, layer.spot("versions"));
+    if (hasVersion3 && !ExportGrammar.listsVersion(layer, "4")) {
+      problems.add(
+          problem.saw("NFSv3 alone", "versions: [3, 4]").because("NFSv4 cannot be turned off."));
+    } else if (hasVersion3 != ExportGrammar.listsVersion(draft.layer(first), "3")) {
+      problems.add(
+          problem
+              .saw(
+                  "'%s' and '%s' with different 'versions'".formatted(first, name),
+                  "the same for all NFS exports")
+              .because("The versions are a setting of the server."));
+    } else if (hasVersion3
+        && DraftStack.lower(draft, name).stream()
+            .filter(this::isAddress)
+            .noneMatch(DraftStack.lower(draft, first)::contains)) {
+      problems.add(
+          problem
+              .saw("NFSv3 on several floating IPs", "one floating IP for all NFS exports")
+              .because("Clients are told from one address to reclaim their locks."));
     }
   }
 }

@@ -142,11 +142,13 @@ public final class ExportEngine implements Activatable, Workload, Monitored {
     int port = export.share().port();
     FirewallPorts.Transport tcp = FirewallPorts.Transport.TCP;
     return export.share() instanceof Share.Nfs nfs
-        ? Stream.concat(
-            nfs.clients().stream()
-                .map(client -> new FirewallPorts(name, tcp, port, port, List.of(client))),
-            Stream.of(
-                FirewallPorts.toNodes(name, tcp, port, port, cluster.nodesOf(export), cluster)))
+        ? Stream.of(
+                NfsVersion3.ports(export.name(), nfs),
+                nfs.clients().stream()
+                    .map(client -> new FirewallPorts(name, tcp, port, port, List.of(client))),
+                Stream.of(
+                    FirewallPorts.toNodes(name, tcp, port, port, cluster.nodesOf(export), cluster)))
+            .flatMap(ports -> ports)
         : Stream.of(FirewallPorts.toClients(name, port, cluster));
   }
 

@@ -33,6 +33,7 @@ record ExportFacts(
     Map<String, Long> secrets,
     List<String> foreign,
     List<String> sessions,
+    Optional<String> obstacle,
     List<String> denials,
     boolean isUntested) {
 
@@ -57,6 +58,7 @@ record ExportFacts(
                 done
                 [ -e @script@ ] || { @foreign@
                 } | sed 's/^/foreign /'
+                @obstacles@ | sed 's/^/obstacle /'
                 [ -e @applied@ ] || exit 0
                 echo 'ours yes'
                 sh @script@ is-loaded || echo 'stale yes'
@@ -68,6 +70,7 @@ record ExportFacts(
             .with("secrets", server.secrets())
             .with("script", server.script())
             .with("applied", server.applied())
+            .withShell("obstacles", server.protocol().obstacles())
             .withShell("foreign", server.protocol().foreignExports())
             .withShell("ready", ReadyState.probe(server.protocol().check()))
             .text();
@@ -93,6 +96,7 @@ record ExportFacts(
             .collect(Collectors.toMap(words -> words[0], words -> Long.parseLong(words[1]))),
         values(lines, "foreign").toList(),
         values(lines, "session").toList(),
+        values(lines, "obstacle").findFirst(),
         values(lines, "denied").toList(),
         lines.contains("untested yes"));
   }

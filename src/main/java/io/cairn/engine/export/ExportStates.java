@@ -74,6 +74,7 @@ record ExportStates(ExportServer server, Context context) {
         !seen.isStale()
             && new ExportFiles(server).on(node, context).stream().allMatch(f -> f.isIn(facts));
     return (isAsDeclared ? seen.denial(export.name()) : Optional.of("not configured as declared"))
+        .or(seen::obstacle)
         .map(trouble -> new State(Health.DEGRADED, activity, trouble))
         .orElse(new State(Health.OK, activity, location));
   }

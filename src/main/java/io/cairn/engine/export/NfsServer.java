@@ -21,20 +21,22 @@ record NfsServer(ExportServer server) implements Protocol {
   // and pause at most half a lease between attempts (fs/nfs/nfs4renewd.c, nfs4_set_lease_period).
   // So a client finds the new server within the grace period. That period ends early once all
   // recorded clients have reclaimed their state (fs/nfsd/nfs4state.c, inc_reclaim_complete).
-  // NFSv3 is off: its locks would need statd's state and notifications to move as well.
   // With manage-gids, Debian's default, users whom the nodes do not know lose their groups.
-  private static final ManagedFile SETTINGS =
-      ManagedFile.whole(
-          "/etc/nfs.conf.d/cairn.conf",
-          """
+  private ManagedFile settings() {
+    boolean hasVersion3 = NfsVersion3.isOf(server.first());
+    return ManagedFile.whole(
+        "/etc/nfs.conf.d/cairn.conf",
+        """
           [nfsd]
-          vers3=n
+          vers3=%s
           lease-time=20
           grace-time=45
 
           [mountd]
           manage-gids=n
-          """);
+          %s"""
+            .formatted(hasVersion3 ? "y" : "n", hasVersion3 ? NfsVersion3.SETTINGS : ""));
+  }
 
   @Override
   public Requirements requirements() {
@@ -44,7 +46,7 @@ record NfsServer(ExportServer server) implements Protocol {
   @Override
   public List<ManagedFile> configuration() {
     return List.of(
-        SETTINGS,
+        settings(),
         ManagedFile.whole(
             EXPORTS, server.exports().stream().map(this::line).collect(Collectors.joining())));
   }
@@ -74,9 +76,16 @@ record NfsServer(ExportServer server) implements Protocol {
         : Stream.of("::/1", "8000::/1");
   }
 
-  // The package's unit exports before it starts the threads, and stops them before it unexports.
   @Override
   public List<ManagedFile> units() {
+    return Stream.concat(
+            commonUnits().stream(),
+            Stream.of(NfsVersion3.statd(server)).filter(_ -> NfsVersion3.isOf(server.first())))
+        .toList();
+  }
+
+  // The package's unit exports before it starts the threads, and stops them before it unexports.
+  private List<ManagedFile> commonUnits() {
     ExportFiles files = new ExportFiles(server);
     return List.of(
         ExportFiles.dropIn(
@@ -140,6 +149,17 @@ record NfsServer(ExportServer server) implements Protocol {
           [ "$file" = %s ] || [ ! -e "$file" ] || awk '/^[ \\t]*["\\/]/ { print $1 }' "$file"
         done"""
         .formatted(EXPORTS);
+  }
+
+  /**
+   * A client keeps lockd running, which then has no grace period (fs/lockd/svc.c, lockd_up_net).
+   */
+  @Override
+  public String obstacles() {
+    return NfsVersion3.isOf(server.first())
+        ? """
+          awk '$3 == "nfs" && $4 !~ /nolock/ { print "the NFSv3 mount " $2 " uses lockd: mount it with nolock or NFSv4" }' /proc/mounts"""
+        : ":";
   }
 
   @Override

@@ -34,6 +34,13 @@ sealed interface Protocol permits NfsServer, SambaServer, IscsiServer {
     return ":";
   }
 
+  /**
+   * Shell that prints each reason why the server would not work on this node, also on a standby.
+   */
+  default String obstacles() {
+    return ":";
+  }
+
   /** Shell that succeeds if the running server works; see {@link HealthCheck#script}. */
   String check();
 }

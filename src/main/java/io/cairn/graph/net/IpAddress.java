@@ -1,14 +1,15 @@
 package io.cairn.graph.net;
 
-import java.util.Comparator;
-import java.util.regex.Pattern;
 import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** A literal IPv4 or IPv6 address; never a name, so nothing is ever looked up. */
 public record IpAddress(InetAddress value) {
   private static final Pattern ZEROS = Pattern.compile("(?:^|:)(0(?::0)+)(?::|$)");
+
   /** Parses a literal address; empty for anything else. */
   public static Optional<IpAddress> parse(String text) {
     try {

@@ -28,6 +28,7 @@ table inet cairn-gate-$port-$1 {
   chain input {
     type filter hook input priority filter - 1; policy accept;
     $2 daddr $3 tcp dport $port drop
+    ${side_ports:+$2 daddr $3 $side_ports drop}
   }
 }
 END
@@ -100,6 +101,8 @@ remove() {
 
 needs_restart() { return 1; }
 unconfigure() { :; }
+started() { :; }
+stopping() { :; }
 sessions() { :; }
 denials() { :; }
 
@@ -108,11 +111,11 @@ denials() { :; }
 case $1 in
   configure) prune_secrets; configure ;;
   start) mkdir --parents -- "${applied%/*}"; digest > "$applied.new"; start ;;
-  started) mv -- "$applied.new" "$applied"; each_address open_port ;;
+  started) mv -- "$applied.new" "$applied"; each_address open_port; started ;;
   reload) loaded=$(digest); reload; echo "$loaded" > "$applied"; each_address open_port ;;
   halt) halt ;;
   remove) remove ;;
-  close) only=${2-}; each_address close_port ;;
+  close) only=${2-}; each_address close_port; stopping ;;
   stopped) rm --force -- "$applied"; stopped ;;
   check) each_address is_open; check ;;
   is-loaded) [ "$(digest)" = "$(cat -- "$applied")" ] ;;

@@ -2,7 +2,10 @@
 # shellcheck shell=sh disable=SC2154,SC2317,SC2329
 # The package's postinst restarts the server under this alias even if it is disabled, which on a standby would promote DRBD.
 # invoke-rc.d(8) skips a masked name.
-configure() { ln --symbolic --force /dev/null /etc/systemd/system/nfs-kernel-server.service; }
+configure() {
+  ln --symbolic --force /dev/null /etc/systemd/system/nfs-kernel-server.service
+  configure_statd
+}
 unconfigure() { rm --force /etc/systemd/system/nfs-kernel-server.service; }
 start() { each_export make_directory; }
 reload() { start; exportfs -r; }
@@ -22,11 +25,11 @@ make_state() {
   sync --file-system -- "$state"
 }
 
-# The file system with the database is no longer exported: a restart moves the database.
+# The file system with the database is no longer exported: a restart moves the database. The versions change only at a start.
 needs_restart() {
   state=''
   each_export find_state
-  [ "$state" != "$(cat "$applied.state" 2> /dev/null)" ]
+  [ "$state" != "$(cat "$applied.state" 2> /dev/null)" ] || ! grep --quiet --fixed-strings -e "$version3" /proc/fs/nfsd/versions
 }
 
 # At each start nfsdcld writes a new table (nfs-utils, utils/nfsdcld/sqlite.c, sqlite_grace_start). On a full file system that
@@ -78,4 +81,40 @@ check() {
   tracker_has '*/nfsd/cld' && tracker_has '*/.cairn-nfs/*' || fail 'nfsdcld does not record the clients on the replicated file system'
   each_export is_exported
   each_address answers
+  [ "$version3" = -3 ] || check_version3
+}
+
+# NFSv3, in the notation of /proc/fs/nfsd/versions. Its ports are those of NfsVersion3.java.
+version3=-3
+if grep --quiet --no-messages --line-regexp vers3=y /etc/nfs.conf.d/cairn.conf; then
+  # shellcheck disable=SC2034 # for close_port
+  version3=+3 side_ports='meta l4proto { tcp, udp } th dport { 111, 20048, 32764, 32765 }'
+fi
+# A statd must not outlive its settings: it would record the clients on this node, or keep the file system busy.
+configure_statd() {
+  drop_in=/etc/systemd/system/rpc-statd.service.d/cairn-export.conf
+  [ -e $drop_in ] || return 0
+  [ "$version3" = +3 ] && [ -e "$applied" ] || systemctl stop rpc-statd.service
+  [ "$version3" = +3 ] || rm $drop_in
+}
+find_records() { records=$(cat "$applied.state")/statd; }
+track_locks() {
+  find_records
+  mkdir --parents -- "$records/sm" "$records/sm.bak"
+  exec rpc.statd --state-directory-path "$records"
+}
+# sm-notify(8) tells the recorded clients to reclaim their locks, and goes on in the background.
+notify() { sm-notify -f -P "$records" -v "$3"; }
+started() { [ "$version3" = -3 ] || { find_records; each_address notify; }; }
+# lockd has statd forget its clients when it stops (fs/lockd/host.c, nlm_shutdown_hosts_net); sm-notify also reads sm.bak.
+stopping() {
+  [ "$version3" = +3 ] && [ -e "$applied" ] || return 0
+  find_records
+  cp --archive --link --force -- "$records/sm/." "$records/sm.bak" && sync --file-system -- "$records"
+}
+check_version3() {
+  grep --quiet --no-messages --fixed-strings .cairn-nfs "/proc/$(systemctl show --property=MainPID --value rpc-statd.service)/cmdline" ||
+    fail 'rpc.statd does not record the clients on the replicated file system'
+  [ "$(timeout 8 rpcinfo -p 127.0.0.1 | grep --count --extended-regexp ' 3 +tcp +(2049|20048|32764) ')" = 3 ] ||
+    fail 'nfsd, mountd or lockd does not offer NFSv3 on its port'
 }
