@@ -35,7 +35,7 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
     } else if (!seen.isServing()) {
       server.exports().forEach(export -> steps.add(start(export)));
     } else if (seen.isStale() || !steps.isEmpty()) {
-      steps.add(reload());
+      steps.add(reload(facts));
     }
     return steps;
   }
@@ -147,14 +147,18 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
         .build();
   }
 
-  private Step reload() {
+  private Step reload(NodeFacts facts) {
+    boolean restarts = server.protocol().needsRestart(facts);
     Step.Builder step =
         serving(
                 server.first().name(),
                 "reload",
                 "\"$(if %s; then echo restart; else echo reload; fi)\""
                     .formatted(server.run("needs_restart")))
-            .says("Reload " + server.words(), "it runs with a former configuration")
+            .says(
+                (restarts ? "Restart " : "Reload ") + server.words(),
+                "it runs with a former configuration")
+            .effect(restarts ? Effect.DISRUPTIVE : Effect.SAFE)
             .mark(PlanSymbol.CHANGE);
     guardSessions(step);
     server.exports().forEach(export -> step.provides(Condition.active(export.name(), node)));

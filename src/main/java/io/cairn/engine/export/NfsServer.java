@@ -2,6 +2,7 @@ package io.cairn.engine.export;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.Requirements;
+import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 
 /** The kernel's NFS server, run by the distribution's units. */
 record NfsServer(ExportServer server) implements Protocol {
+  private static final String SETTINGS = "/etc/nfs.conf.d/cairn.conf";
   static final String EXPORTS = "/etc/exports.d/cairn.exports";
 
   // Linux clients renew at two thirds of the lease, give up a silent connection after one lease,
@@ -25,7 +27,7 @@ record NfsServer(ExportServer server) implements Protocol {
   private ManagedFile settings() {
     boolean hasVersion3 = NfsVersion3.isOf(server.first());
     return ManagedFile.whole(
-        "/etc/nfs.conf.d/cairn.conf",
+        SETTINGS,
         """
           [nfsd]
           vers3=%s
@@ -124,6 +126,15 @@ record NfsServer(ExportServer server) implements Protocol {
                     server.unit(),
                     server.run("track_clients"),
                     server.run("await_tracker"))));
+  }
+
+  @Override
+  public boolean needsRestart(NodeFacts facts) {
+    return facts
+        .file(SETTINGS)
+        .found()
+        .filter(text -> text.contains("vers3=y") != NfsVersion3.isOf(server.first()))
+        .isPresent();
   }
 
   @Override

@@ -52,6 +52,7 @@ final class NfsVersion3 {
         [Service]
         ExecStart=
         ExecStart=%s
+        Restart=on-failure
         """
             .formatted(server.unit(), server.run("track_locks")));
   }

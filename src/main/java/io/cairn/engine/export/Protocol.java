@@ -2,6 +2,7 @@ package io.cairn.engine.export;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.Requirements;
+import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
@@ -21,6 +22,11 @@ sealed interface Protocol permits NfsServer, SambaServer, IscsiServer {
   /** Further units that the package starts, and that must not keep their former settings. */
   default List<String> helpers() {
     return List.of();
+  }
+
+  /** Whether the node's files differ in a setting that the server reads only at its start. */
+  default boolean needsRestart(NodeFacts facts) {
+    return false;
   }
 
   /** The arguments with which the protocol's script receives an export. */

@@ -111,7 +111,7 @@ denials() { :; }
 case $1 in
   configure) prune_secrets; configure ;;
   start) mkdir --parents -- "${applied%/*}"; digest > "$applied.new"; start ;;
-  started) mv -- "$applied.new" "$applied"; each_address open_port; started ;;
+  started) mv -- "$applied.new" "$applied"; started; each_address open_port ;;
   reload) loaded=$(digest); reload; echo "$loaded" > "$applied"; each_address open_port ;;
   halt) halt ;;
   remove) remove ;;

@@ -9,7 +9,7 @@ configure() {
 unconfigure() { rm --force /etc/systemd/system/nfs-kernel-server.service; }
 start() { each_export make_directory; }
 reload() { start; exportfs -r; }
-stopped() { :; }
+stopped() { rm --force -- "$applied.unnotified"; }
 
 # nfsdcld records which clients may reclaim their locks (nfsdcld(8)). Its database stays on the file system that has it.
 # A client that may write to the root of a file system could put a directory of its own there.
@@ -103,8 +103,15 @@ track_locks() {
   mkdir --parents -- "$records/sm" "$records/sm.bak"
   exec rpc.statd --state-directory-path "$records"
 }
-# sm-notify(8) tells the recorded clients to reclaim their locks, and goes on in the background.
-notify() { sm-notify -f -P "$records" -v "$3"; }
+# sm-notify(8) tells the recorded clients to reclaim their locks, and goes on in the background. It needs a name for its
+# address (nfs-utils, utils/statd/sm-notify.c, smn_verify_my_name). Without it the server still works, so 'status' reports that.
+notify() { # NAME FAMILY ADDRESS
+  { echo "$3 $3"; cat /etc/hosts; } > "$applied.hosts"
+  # shellcheck disable=SC2016
+  if unshare --mount --propagation slave sh -c 'mount --bind "$0" /etc/hosts && exec sm-notify -f -P "$1" -v "$2"' "$applied.hosts" "$records" "$3"
+  then sync -- "$records"; else : > "$applied.unnotified"; fi
+}
+denials() { [ ! -e "$applied.unnotified" ] || echo 'obstacle sm-notify failed at the last start, so NFSv3 clients have lost their locks'; }
 started() { [ "$version3" = -3 ] || { find_records; each_address notify; }; }
 # lockd has statd forget its clients when it stops (fs/lockd/host.c, nlm_shutdown_hosts_net); sm-notify also reads sm.bak.
 stopping() {
@@ -117,4 +124,5 @@ check_version3() {
     fail 'rpc.statd does not record the clients on the replicated file system'
   [ "$(timeout 8 rpcinfo -p 127.0.0.1 | grep --count --extended-regexp ' 3 +tcp +(2049|20048|32764) ')" = 3 ] ||
     fail 'nfsd, mountd or lockd does not offer NFSv3 on its port'
+  timeout 8 sh -c 'rpcinfo -t 127.0.0.1 nlockmgr 4 && rpcinfo -t 127.0.0.1 status 1' > /dev/null 2>&1 || fail 'lockd or rpc.statd does not answer'
 }
