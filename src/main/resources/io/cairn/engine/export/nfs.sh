@@ -117,12 +117,13 @@ started() { [ "$version3" = -3 ] || { find_records; each_address notify; }; }
 stopping() {
   [ "$version3" = +3 ] && [ -e "$applied" ] || return 0
   find_records
+  [ -d "$records" ] || return 0
   cp --archive --link --force -- "$records/sm/." "$records/sm.bak" && sync --file-system -- "$records"
 }
 check_version3() {
   grep --quiet --no-messages --fixed-strings .cairn-nfs "/proc/$(systemctl show --property=MainPID --value rpc-statd.service)/cmdline" ||
     fail 'rpc.statd does not record the clients on the replicated file system'
-  [ "$(timeout 8 rpcinfo -p 127.0.0.1 | grep --count --extended-regexp ' 3 +tcp +(2049|20048|32764) ')" = 3 ] ||
+  [ "$(timeout 8 rpcinfo -p 127.0.0.1 | grep --count --extended-regexp ' 1000(03|05|21) +3 +tcp +(2049|20048|32764) ')" = 3 ] ||
     fail 'nfsd, mountd or lockd does not offer NFSv3 on its port'
   timeout 8 sh -c 'rpcinfo -t 127.0.0.1 nlockmgr 4 && rpcinfo -t 127.0.0.1 status 1' > /dev/null 2>&1 || fail 'lockd or rpc.statd does not answer'
 }
