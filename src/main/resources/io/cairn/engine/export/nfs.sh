@@ -113,9 +113,12 @@ notify() { # NAME FAMILY ADDRESS
 }
 denials() { [ ! -e "$applied.unnotified" ] || echo 'obstacle sm-notify failed at the last start, so NFSv3 clients have lost their locks'; }
 started() { [ "$version3" = -3 ] || { find_records; each_address notify; }; }
-# lockd has statd forget its clients when it stops (fs/lockd/host.c, nlm_shutdown_hosts_net); sm-notify also reads sm.bak.
 stopping() {
   [ "$version3" = +3 ] && [ -e "$applied" ] || return 0
+  # Closed behind the gate, lockd's connection stays in FIN-WAIT-1 without a timer (seen with Linux 6.1). The client keeps
+  # its source port, so that socket would swallow the reclaim when the floating IP returns to this node.
+  ss --kill --tcp --numeric state connected '( sport = :32764 or sport = :2049 )' > /dev/null || :
+  # lockd has statd forget its clients when it stops (fs/lockd/host.c, nlm_shutdown_hosts_net); sm-notify also reads sm.bak
   find_records
   [ -d "$records" ] || return 0
   cp --archive --link --force -- "$records/sm/." "$records/sm.bak" && sync --file-system -- "$records"
