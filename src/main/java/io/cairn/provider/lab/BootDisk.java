@@ -5,16 +5,22 @@ import io.cairn.provider.lab.local.LocalCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The disk that a node mounts at /boot. It is a plain image file, so this computer can read the
- * initramfs from it as a boot loader would: what the node writes there takes effect at its next
- * boot.
+ * kernel and initramfs from it as a boot loader would: what the node writes there takes effect at
+ * its next boot.
  *
  * @param directory holds the image and the extracted initramfs
  */
 record BootDisk(Path directory) {
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
+
   /** The file: ext4 without partitions. */
   Path path() {
     return directory.resolve("boot.raw");
@@ -77,5 +83,26 @@ record BootDisk(Path directory) {
             request)
         .run(_ -> {})
         .output();
+  }
+
+  /** The version of the newest kernel that has an initramfs, which a boot loader would choose. */
+  Optional<String> newestKernel() {
+    List<String> names = names();
+    return names.stream()
+        .filter(name -> name.startsWith("vmlinuz-"))
+        .map(name -> name.substring("vmlinuz-".length()))
+        .filter(version -> names.contains("initrd.img-" + version))
+        .max(Comparator.comparing(BootDisk::numbers, Arrays::compare));
+  }
+
+  private static int[] numbers(String version) {
+    return NUMBER.matcher(version).results().mapToInt(it -> Integer.parseInt(it.group())).toArray();
+  }
+
+  /** Extracts that kernel, and returns its path. */
+  Path kernel(String version) throws IOException {
+    Path file = directory.resolve("vmlinuz");
+    dump("vmlinuz-" + version, file);
+    return file;
   }
 }

@@ -114,7 +114,7 @@ record LabDirectory(Path path, Path sockets) {
       return new BootDisk(path);
     }
 
-    /** The file with the node's kernel version. */
+    /** The file with the version of the image's kernel. */
     Path kernel() {
       return path.resolve("kernel");
     }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -96,17 +97,27 @@ final class NodePower {
     try {
       Files.deleteIfExists(files.pid());
       progress.accept("booting " + node);
-      String kernel = Files.readString(files.kernel()).strip();
-      files.bootDisk().extract(kernel, node.text());
-      List<String> arguments =
-          new XenBoot(files.bootDisk(), directory.sockets())
-              .over(Files.readAllLines(files.boot()), kernel);
+      List<String> arguments = bootArguments(node);
       Files.write(files.running(), arguments);
       new LocalCommand(arguments).require("start " + node);
       new DiskFault(files).restore();
     } catch (IOException e) {
       throw new LabFailure("Could not boot " + node, e);
     }
+  }
+
+  private List<String> bootArguments(NodeName node) throws IOException {
+    LabDirectory.NodeDirectory files = directory.node(node);
+    BootDisk disk = files.bootDisk();
+    String ofImage = Files.readString(files.kernel()).strip();
+    String kernel = disk.newestKernel().orElse(ofImage);
+    disk.extract(kernel, node.text());
+    List<String> arguments = new ArrayList<>(Files.readAllLines(files.boot()));
+    // the image's kernel is already unpacked, and so boots sooner
+    if (!kernel.equals(ofImage)) {
+      arguments.set(arguments.indexOf("-kernel") + 1, disk.kernel(kernel).toString());
+    }
+    return new XenBoot(disk, directory.sockets()).over(arguments, kernel);
   }
 
   private FileLock lock(NodeName node) {

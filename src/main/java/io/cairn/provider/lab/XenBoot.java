@@ -29,14 +29,13 @@ record XenBoot(BootDisk disk, Path links) {
       return arguments;
     }
     Path image = disk.directory().resolve("xen");
-    Path vmlinuz = disk.directory().resolve("vmlinuz");
+    Path vmlinuz = disk.kernel(kernel);
     disk.dump(packed.get(), image);
     try (InputStream in = new GZIPInputStream(Files.newInputStream(image))) {
       Path unpacked = Files.createTempFile(disk.directory(), "xen", "");
       Files.copy(in, unpacked, StandardCopyOption.REPLACE_EXISTING);
       Files.move(unpacked, image, StandardCopyOption.REPLACE_EXISTING);
     }
-    disk.dump("vmlinuz-" + kernel, vmlinuz);
 
     List<String> changed = new ArrayList<>(arguments);
     String ofKernel = replace(changed, "-append", "");
