@@ -11,7 +11,7 @@ tool() {
   printf '#!/bin/sh\necho "%s $*" >> /tools/calls\ncat /tools/%s\nexit %s\n' "$1" "$1" "${3:-0}" > "/usr/local/bin/$1"
   chmod +x "/usr/local/bin/$1"
 }
-for name in corosync-quorumtool crm_resource stonith_admin dmsetup journalctl systemctl ping; do tool $name '' 1; done
+for name in attrd_updater cibadmin corosync-quorumtool crm_resource stonith_admin dmsetup journalctl systemctl ping; do tool $name '' 1; done
 printf '#!/bin/sh\n' > /usr/local/bin/smartctl
 chmod +x /usr/local/bin/smartctl
 

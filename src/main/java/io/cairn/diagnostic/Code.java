@@ -337,6 +337,7 @@ public enum Code implements MessageCode {
   SERVICE_OTHER_DATABASE("SERVICE-07", "A standby would start another PostgreSQL cluster"),
   SERVICE_CERTIFICATE_EXPIRED("SERVICE-08", "A standby would serve an expired certificate"),
   SERVICE_OLDER_VERSION("SERVICE-09", "A standby has an older major version of the service"),
+  SERVICE_NO_CRASH_RECOVERY("SERVICE-10", "A standby's newer MariaDB cannot recover from a crash"),
 
   SNAP_FAILED("SNAP-01", "Scheduled snapshot failed"),
   SNAP_OVERDUE("SNAP-02", "No snapshot for three periods"),

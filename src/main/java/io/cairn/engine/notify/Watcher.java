@@ -3,6 +3,7 @@ package io.cairn.engine.notify;
 import io.cairn.engine.NotifyMarker;
 import io.cairn.engine.Smart;
 import io.cairn.engine.fact.AdminState;
+import io.cairn.engine.fact.FailureSimulation;
 import io.cairn.engine.step.Locks;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
@@ -41,6 +42,9 @@ final class Watcher {
                 part("storage.sh").withShell("smart", Smart.SCRIPT.indent(2).strip()),
                 part("workloads.sh").withShell("markers", AdminState.MARKERS),
                 part("membership.sh"),
+                part("takeover.sh")
+                    .withShell("simulation", FailureSimulation.SCRIPT.indent(2).strip())
+                    .withShell("markers", AdminState.MARKERS),
                 part("watch.sh"))
             .map(Script::text)
             .collect(Collectors.joining());

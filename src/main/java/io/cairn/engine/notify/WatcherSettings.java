@@ -51,6 +51,7 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
                 + variable("checks", String.join(" ", checks(members)))
                 + function("each_resource", on(Layer.Drbd.class).map(this::resource))
                 + function("each_pool", on(Layer.ThinPool.class).map(this::pool))
+                + function("each_standby", on(Layer.Top.class).flatMap(this::standby))
                 + function("each_workload", on(Layer.Top.class).flatMap(this::workload)))
         .withMode("0600");
   }
@@ -64,7 +65,7 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
     on(Layer.ThinPool.class).findAny().ifPresent(_ -> checks.add("pools"));
     cluster.backup().ifPresent(_ -> checks.add("backups"));
     if (members.contains(node)) {
-      checks.addAll(List.of("membership", "bans"));
+      checks.addAll(List.of("membership", "bans", "takeovers", "standbys"));
     }
     return checks;
   }
@@ -150,12 +151,7 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
       return Stream.empty();
     }
     Optional<HealthCheck> check =
-        engines
-            .implementing(LayerEngine.class)
-            .filter(engine -> engine.owns(layer) && engine instanceof Monitored)
-            .map(Monitored.class::cast)
-            .findFirst()
-            .flatMap(engine -> engine.healthCheck(layer, node, cluster));
+        engineOf(layer).flatMap(engine -> engine.healthCheck(layer, node, cluster));
     long seconds =
         Math.max(WORKLOAD_SECONDS, check.map(each -> each.tolerance().toSeconds()).orElse(0L));
     return Units.active(layer, cluster).stream()
@@ -169,6 +165,23 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
                         .map(HealthCheck::script)
                         .orElseGet(() -> MemberUnits.work(Shell.quote(unit))),
                     Long.toString(seconds)));
+  }
+
+  /** The arguments of the script's {@code check_standby}. */
+  private Stream<List<String>> standby(Layer.Top layer) {
+    return cluster.mobility(layer).resource().stream()
+        .flatMap(
+            resource ->
+                engineOf(layer).flatMap(engine -> engine.fingerprint(layer, cluster)).stream()
+                    .map(script -> List.of(layer.name().text(), resource.name().text(), script)));
+  }
+
+  private Optional<Monitored> engineOf(Layer layer) {
+    return engines
+        .implementing(LayerEngine.class)
+        .filter(engine -> engine.owns(layer) && engine instanceof Monitored)
+        .map(Monitored.class::cast)
+        .findFirst();
   }
 
   private <T extends Layer> Stream<T> on(Class<T> type) {

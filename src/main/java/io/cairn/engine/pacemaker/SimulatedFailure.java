@@ -1,6 +1,7 @@
 package io.cairn.engine.pacemaker;
 
 import io.cairn.engine.Context;
+import io.cairn.engine.fact.FailureSimulation;
 import io.cairn.engine.fact.Probe;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
  * @param result as in Pacemaker's xml/api/crm_simulate-*.rng; empty if the simulation failed
  */
 record SimulatedFailure(NodeName node, Optional<CibElement> result) {
-  static final Probe PROBE = new Probe("pacemaker:simulation", Scripts.text("simulate-probe.sh"));
+  static final Probe PROBE = new Probe("pacemaker:simulation", FailureSimulation.SCRIPT);
 
   /** Empty for a node without a DRBD primary, or without a running Pacemaker. */
   static Optional<SimulatedFailure> of(NodeName node, Context context) {

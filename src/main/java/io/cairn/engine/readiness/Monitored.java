@@ -17,4 +17,9 @@ public interface Monitored {
   default boolean awaitsReboot(Layer layer, NodeName node, Context context) {
     return false;
   }
+
+  /** Shell whose output differs between two nodes if one could not replace the other. */
+  default Optional<String> fingerprint(Layer layer, Cluster cluster) {
+    return Optional.empty();
+  }
 }

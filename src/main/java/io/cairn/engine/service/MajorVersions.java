@@ -6,12 +6,14 @@ import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
+import io.cairn.shell.Shell;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds a standby whose packages are too old for the data that the active node writes. */
@@ -28,18 +30,7 @@ record MajorVersions(Layer.Service layer, Context context) {
    * versions of PostgreSQL are installed side by side; see {@link PostgresqlClusters}.
    */
   Optional<Finding> finding(NodeName node) {
-    if (!ServiceUnit.hasMovingData(layer, context.cluster())
-        || PostgresqlClusters.appliesTo(layer, context.cluster())
-        || context.facts(node).isEmpty()) {
-      return Optional.empty();
-    }
-    return context.activeOn(layer).stream()
-        .filter(
-            active ->
-                context
-                    .facts(active)
-                    .filter(facts -> ServiceFacts.of(layer, facts).answers())
-                    .isPresent())
+    return references(node)
         .flatMap(active -> older(node, active))
         .findFirst()
         .map(
@@ -51,6 +42,53 @@ record MajorVersions(Layer.Service layer, Context context) {
                         "After a failover, the older version may refuse or damage the data that the newer one has written.",
                         "Give both nodes the same package sources, then:\n  cairn upgrade "
                             + node));
+  }
+
+  /**
+   * Release notes of Debian 13, on major version upgrades of MariaDB. A move shuts down cleanly.
+   */
+  Optional<Finding> crashRecovery(NodeName node) {
+    return references(node)
+        .filter(active -> older(active, node).anyMatch(seen -> seen.startsWith("mariadb")))
+        .findFirst()
+        .map(
+            active ->
+                Finding.warning(Code.SERVICE_NO_CRASH_RECOVERY)
+                    .at(Location.on(node, layer.name()))
+                    .saw("a newer major version than on " + active, "the same major version")
+                    .because(
+                        "MariaDB upgrades its data only after a clean shutdown. After a crash, only the older version can start.",
+                        "Finish the upgrade, or move the service to the newer version:\n  cairn move %s %s"
+                            .formatted(layer.name(), node)));
+  }
+
+  private Stream<NodeName> references(NodeName node) {
+    if (!ServiceUnit.hasMovingData(layer, context.cluster())
+        || PostgresqlClusters.appliesTo(layer, context.cluster())
+        || context.facts(node).isEmpty()) {
+      return Stream.empty();
+    }
+    return context.activeOn(layer).stream()
+        .filter(
+            active ->
+                context
+                    .facts(active)
+                    .filter(facts -> ServiceFacts.of(layer, facts).answers())
+                    .isPresent());
+  }
+
+  /** Shell that prints the major versions of the declared packages. */
+  static String fingerprint(Layer.Service layer) {
+    return layer.packages().stream()
+        .map(
+            name ->
+                "dpkg-query --show --showformat='${Version}' -- %s | sed 's/.*://' | grep -o '[0-9]*' | head -n %d"
+                    .formatted(Shell.quote(name), majorNumbers(name)))
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static int majorNumbers(String name) {
+    return TWO_NUMBERS.matcher(name).matches() ? 2 : 1;
   }
 
   private Stream<String> older(NodeName node, NodeName active) {
@@ -71,7 +109,7 @@ record MajorVersions(Layer.Service layer, Context context) {
     Matcher found = NUMBERS.matcher(versions.getOrDefault(name, ""));
     return found.lookingAt()
         ? Stream.of(found.group(1), found.group(2))
-            .limit(TWO_NUMBERS.matcher(name).matches() ? 2 : 1)
+            .limit(majorNumbers(name))
             .filter(Objects::nonNull)
             .mapToInt(Integer::parseInt)
             .toArray()

@@ -10,6 +10,9 @@ import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.shell.Reply;
 import io.cairn.shell.Script;
+import io.cairn.shell.Shell;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -32,6 +35,21 @@ record PostgresqlClusters(Layer.Service layer, Context context) {
     return appliesTo(layer, cluster)
         ? Script.resource(PostgresqlClusters.class, "postgresql-clusters.sh").text() + "\n"
         : "";
+  }
+
+  /** The lines of the probe that {@link #isCompared} selects. */
+  static String fingerprint(Layer.Service layer, Cluster cluster) {
+    List<String> grep = new ArrayList<>(List.of("grep", "-F"));
+    if (layer.unit().contains("@")) {
+      grep.add(layer.unit().replaceFirst("@(.*)\\.service", " $1 "));
+    } else {
+      grep.addAll(List.of("-v", "-e", " manual ", "-e", " disabled "));
+      for (String path : layer.nodeSpecific()) {
+        grep.addAll(
+            List.of("-e", path.replaceFirst("^/etc/postgresql/([^/]*)/", "postgresql $1-") + " "));
+      }
+    }
+    return "{\n%s} | %s".formatted(probe(layer, cluster), Shell.join(grep));
   }
 
   /**

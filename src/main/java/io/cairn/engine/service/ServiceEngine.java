@@ -64,6 +64,18 @@ public final class ServiceEngine implements Activatable, Workload, NodeLifecycle
   }
 
   @Override
+  public Optional<String> fingerprint(Layer layer, Cluster cluster) {
+    Layer.Service service = service(layer);
+    String version =
+        PostgresqlClusters.appliesTo(service, cluster)
+            ? PostgresqlClusters.fingerprint(service, cluster)
+            : MajorVersions.fingerprint(service);
+    return Optional.of(
+        "%s\n{\n%s} | sed -n '/^certificate expired /p'"
+            .formatted(version, Certificates.probe(service)));
+  }
+
+  @Override
   public List<Probe> probes(Cluster cluster, NodeName node) {
     return ServiceProbes.of(cluster, node);
   }

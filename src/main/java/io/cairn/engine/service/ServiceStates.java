@@ -28,6 +28,7 @@ record ServiceStates(Layer.Service layer, Context context) {
                             findings.stream().filter(finding -> finding.location().isOn(node)),
                             new PostgresqlClusters(layer, context).finding(node).stream(),
                             new MajorVersions(layer, context).finding(node).stream(),
+                            new MajorVersions(layer, context).crashRecovery(node).stream(),
                             new Certificates(layer, context).finding(node).stream())
                         .flatMap(found -> found)
                         .toList()))

@@ -98,16 +98,16 @@ public record Status(
   }
 
   private static LayerState duringUpgrade(LayerState state) {
-    boolean isOnlyOlder =
+    boolean awaitsUpgrade =
         state.health() == Health.DEGRADED
-            && state.findings().stream().anyMatch(it -> it.is(Code.SERVICE_OLDER_VERSION))
+            && state.findings().stream().anyMatch(Status::isOtherVersion)
             && state.findings().stream()
                 .allMatch(
                     it ->
-                        it.is(Code.SERVICE_OLDER_VERSION)
+                        isOtherVersion(it)
                             || it.is(Code.SERVICE_PACKAGES_DIFFER)
                             || it.is(Code.SERVICE_CONFIGURATION_DIFFERS));
-    return isOnlyOlder
+    return awaitsUpgrade
         ? new LayerState(
             state.layer(),
             state.node(),
@@ -117,6 +117,10 @@ public record Status(
             state.fill(),
             state.findings())
         : state;
+  }
+
+  private static boolean isOtherVersion(Finding finding) {
+    return finding.is(Code.SERVICE_OLDER_VERSION) || finding.is(Code.SERVICE_NO_CRASH_RECOVERY);
   }
 
   /** The nodes to show, in file order. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.Golden;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
+import io.cairn.engine.fact.FailureSimulation;
 import io.cairn.engine.step.Guard;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
@@ -98,8 +99,7 @@ class DecisionsTest {
     simulate(begin(members, List.of()), cib, List.of());
     String node =
         "uname() { echo a; }; grep() { :; }; { %s; } > /dev/null || exit\n".formatted(command);
-    ProcessBuilder shell =
-        new ProcessBuilder("dash", "-c", node + Scripts.text("simulate-probe.sh"));
+    ProcessBuilder shell = new ProcessBuilder("dash", "-c", node + FailureSimulation.SCRIPT);
     shell
         .environment()
         .putAll(Map.of("CIB_file", cib.toString(), "PATH", "/usr/sbin:/usr/bin:/bin"));

@@ -120,4 +120,17 @@ final class DriftTest {
 
     assertThat(warnings()).singleElement().asString().startsWith("SERVICE-05");
   }
+
+  @Test
+  void aNewerMariadbDegradesTheStandbyButAcceptsAMove() {
+    node("n1", ":").installed("mariadb-server", "1:11.8.3-0+deb13u1");
+    node("n2", ":").installed("mariadb-server", "1:10.11.6-0+deb12u1");
+    Context context = stack.context();
+    ServiceEngine engine = new ServiceEngine();
+    LayerState standby = engine.states(context).getFirst();
+
+    assertThat(standby.health()).isEqualTo(Health.DEGRADED);
+    assertThat(standby.findings()).extracting(Finding::code).contains("SERVICE-10");
+    assertThat(engine.startObstacle(stack.layer("db"), new NodeName("n1"), context)).isEmpty();
+  }
 }

@@ -1,4 +1,3 @@
-#!/bin/sh
 # Probe: the scheduler's reaction if this node failed now (crm_simulate(8)). Only a node with a DRBD primary asks.
 grep -qs ' ro:Primary/' /proc/drbd && command -v cibadmin > /dev/null || exit 0
 # without Pacemaker there is nothing to ask; 124 is the timeout
