@@ -15,6 +15,7 @@ import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.host.SshOptions;
 import io.cairn.operate.Apply;
+import io.cairn.operate.ReleaseUpgrade;
 import io.cairn.plan.Selection;
 import io.cairn.provider.lab.Lab;
 import io.cairn.provider.lab.NodePackages;
@@ -42,6 +43,24 @@ public record StartLab(Invocation invocation) {
     ClusterFile file = invocation.parse();
     invocation.lab(file.cluster()).up(file.cluster(), packages(invocation.cluster(file)));
     return apply();
+  }
+
+  /** Gives each lab VM those packages; without any, the packages of a release upgrade. */
+  public void fetch(String suite, List<String> packages) {
+    Cluster cluster = invocation.cluster(invocation.parse());
+    invocation
+        .lab(cluster)
+        .fetch(
+            suite,
+            node -> {
+              List<String> arguments =
+                  new ArrayList<>(List.of(packages.isEmpty() ? "full-upgrade" : "install", "--"));
+              arguments.addAll(
+                  packages.isEmpty()
+                      ? ReleaseUpgrade.packages(cluster, node, invocation.context().engines())
+                      : packages);
+              return arguments;
+            });
   }
 
   private Map<NodeName, NodePackages> packages(Cluster cluster) {

@@ -55,12 +55,14 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, boolean offlin
     PendingUpgrades due;
     try (Session session = invocation.changing(file, "cairn upgrade " + node)) {
       Context context = session.survey();
-      Verdict before = butForStandby(context, node);
-      if (!before.isHealthy()) {
-        throw new UserException("only a healthy cluster is upgraded. " + before.text());
-      }
+      requireHealthy(context, node);
       Upgrade upgrade = new Upgrade(session.connection(), node);
       due = due(upgrade, context);
+      if (due.isOtherRelease()) {
+        throw new UserException(
+            "the apt sources of %s offer another release, which this command would install only in part. From Debian 12:\n  cairn upgrade --release 13"
+                .formatted(node));
+      }
       if (!due.isCurrent()) {
         session
             .reporter()
@@ -78,10 +80,28 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, boolean offlin
     if (changed.result() != Result.DONE) {
       return changed.result();
     }
+    Result returned = returnToService(file, node, changed.boot());
+    if (returned == Result.DONE) {
+      invocation.reporter().say(summary(node, due, changed.reboots()));
+    }
+    return returned;
+  }
+
+  static void requireHealthy(Context context, NodeName node) {
+    Verdict verdict = butForStandby(context, node);
+    if (!verdict.isHealthy()) {
+      throw new UserException("only a healthy cluster is upgraded. " + verdict.text());
+    }
+  }
+
+  /**
+   * Waits until the node has left that boot, ends its maintenance, and waits for a healthy cluster.
+   */
+  Result returnToService(ClusterFile file, NodeName node, Optional<String> boot) {
     await(
         file,
         node,
-        changed.boot(),
+        boot,
         now -> butForStandby(now, node).isHealthy(),
         "%1$s is not healthy again. When it is: cairn maintain %1$s --done".formatted(node));
     try (Session session = invocation.changing(file, "cairn upgrade " + node)) {
@@ -99,7 +119,6 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, boolean offlin
             Verdict.of(Status.of(now).duringUpgrade()).isHealthy()
                 && Recovery.awayFromHome(now, node).isEmpty(),
         node + " is upgraded, but the cluster is not healthy again: see 'cairn status'.");
-    invocation.reporter().say(summary(node, due, changed.reboots()));
     return Result.DONE;
   }
 
@@ -112,10 +131,10 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, boolean offlin
             node, hasRebooted ? "has rebooted, but has" : "has", String.join(" ", due.keptBack()));
   }
 
-  private static void requireModules(NodeName node, PendingUpgrades due, String state) {
+  static void requireModules(NodeName node, PendingUpgrades due, String state) {
     if (!due.missingModules().isEmpty()) {
       throw new UserException(
-          "%s is not rebooted: its newest kernel lacks the modules %s. %s\nInstall these modules for that kernel, or remove the kernel. Then: cairn upgrade %1$s --reboot"
+          "%s is not rebooted: its newest kernel lacks the modules %s. %s\nInstall these modules for that kernel, or remove the kernel. Then run this command again."
               .formatted(node, String.join(", ", due.missingModules()), state));
     }
   }
@@ -133,7 +152,7 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, boolean offlin
     }
   }
 
-  private static PendingUpgrades due(Upgrade upgrade, Context context) {
+  static PendingUpgrades due(Upgrade upgrade, Context context) {
     return upgrade
         .due(context)
         .orElseThrow(

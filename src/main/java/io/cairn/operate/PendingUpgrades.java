@@ -19,10 +19,15 @@ public record PendingUpgrades(
     List<String> keptBack,
     boolean reboot,
     List<String> missingModules,
-    boolean isCurrent) {
+    boolean isCurrent,
+    boolean isOtherRelease) {
   // apt-private/private-output.cc, ShowKept: a title, and indented lines
   private static final Pattern KEPT_BACK =
       Pattern.compile("(?m)^The following packages have been kept back:\\n((?: .*\\n)+)");
+
+  /** The version of base-files begins with the number of the release. */
+  private static final Pattern OTHER_RELEASE =
+      Pattern.compile("(?m)^Inst base-files \\[(\\d++)\\S* \\((?!\\1\\D)");
 
   private static final String MISSING = "missing module ";
 
@@ -42,6 +47,7 @@ public record PendingUpgrades(
             [ "$newest" = "$(uname -r)" ] && [ ! -e /run/reboot-required ] || echo reboot
             [ "${newest:-$(uname -r)}" = "$(uname -r)" ] || for module in @modules@; do
               modinfo -k "$newest" "$module" > /dev/null 2>&1 || echo "missing module $module"
+              [ "$module" != drbd ] || case $(modinfo -k "$newest" -F version drbd 2> /dev/null) in 9*) echo 'missing module drbd 8.4' ;; esac
             done
             case $said in *'Failed to fetch'*) echo old ;; esac""")
         .withShell("patiently", AptCommands.PATIENTLY)
@@ -64,7 +70,8 @@ public record PendingUpgrades(
             .filter(line -> line.startsWith(MISSING))
             .map(line -> line.substring(MISSING.length()))
             .toList(),
-        !lines.contains("old"));
+        !lines.contains("old"),
+        OTHER_RELEASE.matcher(output).find());
   }
 
   public boolean isNothing() {

@@ -44,6 +44,11 @@ public record Upgrade(ClusterConnection site, NodeName node) {
 
   /** The plan that installs the upgrades. */
   public Plan packages() {
+    return preparation().then(upgrade());
+  }
+
+  /** The steps that the engines need before dpkg runs. */
+  public Plan preparation() {
     Context context = site.survey();
     List<Step> before =
         context
@@ -51,7 +56,7 @@ public record Upgrade(ClusterConnection site, NodeName node) {
             .implementing(NodeLifecycle.class)
             .flatMap(engine -> engine.beforeUpgrade(node, context).stream())
             .toList();
-    return Plan.of(before).then(upgrade());
+    return Plan.of(before);
   }
 
   private Plan upgrade() {

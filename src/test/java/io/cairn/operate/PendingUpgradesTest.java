@@ -23,12 +23,19 @@ class PendingUpgradesTest {
                 """))
         .isEqualTo(
             new PendingUpgrades(
-                1, List.of("corosync", "libknet1", "pacemaker"), false, List.of(), true));
+                1, List.of("corosync", "libknet1", "pacemaker"), false, List.of(), true, false));
   }
 
   @Test
   void readsTheStateOfTheKernelAndOfTheRepositories() {
     assertThat(PendingUpgrades.parse("reboot\nmissing module drbd\nold\n"))
-        .isEqualTo(new PendingUpgrades(0, List.of(), true, List.of("drbd"), false));
+        .isEqualTo(new PendingUpgrades(0, List.of(), true, List.of("drbd"), false, false));
+  }
+
+  @Test
+  void tellsAnotherReleaseFromAPointRelease() {
+    String line = "Inst base-files [12.4+deb12u11] (%s Debian:stable [amd64])\n";
+    assertThat(PendingUpgrades.parse(line.formatted("13.8+deb13u1")).isOtherRelease()).isTrue();
+    assertThat(PendingUpgrades.parse(line.formatted("12.4+deb12u12")).isOtherRelease()).isFalse();
   }
 }

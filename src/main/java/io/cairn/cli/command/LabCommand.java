@@ -209,6 +209,34 @@ public final class LabCommand {
     return ExitCode.OK;
   }
 
+  @Command(
+      name = "fetch",
+      description = {
+        "Downloads Debian packages for the lab VMs.",
+        "Lab VMs reach no mirror. Afterwards, apt finds the packages in file:/usr/share/cairn/mirror."
+      },
+      footer = {
+        "  cairn lab fetch trixie     for 'cairn upgrade --release 13 --lab'",
+        "  cairn lab fetch trixie redis-server"
+      })
+  int fetch(
+      @Mixin ChangeOptions options,
+      @Parameters(
+              index = "0",
+              paramLabel = "SUITE",
+              description = "as in trixie or trixie-backports")
+          String suite,
+      @Parameters(
+              index = "1..*",
+              arity = "0..*",
+              paramLabel = "PACKAGE",
+              description = "with their dependencies (default: those of a release upgrade)")
+          @Nullable List<String> packages) {
+    options.lab = true;
+    new StartLab(options.invocation()).fetch(suite, packages == null ? List.of() : packages);
+    return ExitCode.OK;
+  }
+
   enum LinkAction {
     CUT,
     HEAL,

@@ -61,12 +61,18 @@ final class VersionRules {
     if (!differ(versions)) {
       return Optional.empty();
     }
+    // Pacemaker Administration, "Rolling (node by node)"
+    boolean isPacemaker = name.equals("pacemaker");
     return Optional.of(
-        Finding.note(Code.NODE_VERSIONS_DIFFER)
+        (isPacemaker
+                ? Finding.warning(Code.NODE_VERSIONS_DIFFER)
+                : Finding.note(Code.NODE_VERSIONS_DIFFER))
             .at(Location.of(names(versions)))
             .saw(name + ": " + list(versions), "the same version on all nodes")
             .because(
-                "A node with the older version may be unable to take over from one with the newer.",
+                isPacemaker
+                    ? "If the last node with the older version reboots or is fenced, it cannot rejoin until it is upgraded."
+                    : "A node with the older version may be unable to take over from one with the newer.",
                 "Finish the upgrade on the other nodes."));
   }
 

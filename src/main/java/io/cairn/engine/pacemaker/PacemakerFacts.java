@@ -82,6 +82,10 @@ record PacemakerFacts(
     return UNITS.stream().allMatch(unit -> words.contains(unit + " active"));
   }
 
+  boolean isMasked() {
+    return UNITS.stream().anyMatch(unit -> words.contains(unit + " masked"));
+  }
+
   boolean startsAtBoot() {
     return UNITS.stream().allMatch(unit -> words.contains(unit + " enabled"));
   }

@@ -139,6 +139,30 @@ public final class PacemakerOperations {
   }
 
   /**
+   * Whether the node is outside the cluster, while only newer major versions of Pacemaker run. A DC
+   * rejects an older feature set (Pacemaker 3.0.0, daemons/controld/controld_join_dc.c,
+   * do_dc_join_filter_offer).
+   */
+  public static boolean isTooOldToJoin(NodeName node, Context context) {
+    List<NodeName> others = running(context).stream().filter(other -> !other.equals(node)).toList();
+    return isOutsideCluster(node, context)
+        && !others.isEmpty()
+        && others.stream()
+            .allMatch(other -> majorVersion(other, context) > majorVersion(node, context))
+        && majorVersion(node, context) > 0;
+  }
+
+  /** 0 if unknown. */
+  private static int majorVersion(NodeName node, Context context) {
+    return context
+        .facts(node)
+        .map(facts -> facts.system().packages().get("pacemaker"))
+        .filter(version -> version.matches("\\d{1,3}\\..*"))
+        .map(version -> Integer.parseInt(version.substring(0, version.indexOf('.'))))
+        .orElse(0);
+  }
+
+  /**
    * Fails if the node has left the cluster since the survey; empty if Pacemaker was not running
    * there.
    */

@@ -48,9 +48,7 @@ record PacemakerRules(Context context, Members members) {
           Finding.warning(Code.HA_PACEMAKER_DOWN)
               .at(Location.of(node))
               .saw("corosync or pacemaker is not active", "both")
-              .because(
-                  "There is no failover if another node fails.",
-                  "'cairn apply' starts Pacemaker. To see why it stopped: journalctl -u corosync -u pacemaker"));
+              .because("There is no failover if another node fails.", howToStart(node, seen)));
     }
     List<Finding> findings = new QuorumRules(members, node, seen).all();
     findings.addAll(new BanRules(members, node, context.facts(node).orElseThrow()).all());
@@ -100,6 +98,15 @@ record PacemakerRules(Context context, Members members) {
       }
     }
     return findings;
+  }
+
+  private String howToStart(NodeName node, PacemakerFacts seen) {
+    if (seen.isMasked()) {
+      return "The units are masked, as during a release upgrade. To continue that:\n  cairn upgrade --release 13";
+    }
+    return PacemakerOperations.isTooOldToJoin(node, context)
+        ? "The newer Pacemaker on the other nodes rejects this one. From Debian 12:\n  cairn upgrade --release 13"
+        : "'cairn apply' starts Pacemaker. To see why it stopped: journalctl -u corosync -u pacemaker";
   }
 
   private boolean hasPausedLayer() {

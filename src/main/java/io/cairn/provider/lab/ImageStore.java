@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /** The images in the user's cache; each is built once. */
 final class ImageStore {
-  private static final String MIRROR = "http://deb.debian.org/debian";
+  static final String MIRROR = "http://deb.debian.org/debian";
 
   /** The measured peak disk usage of an image build: packed files, unpacked files, and the disk. */
   private static final Size NEEDED = Size.mebibytes(3 * 1024);

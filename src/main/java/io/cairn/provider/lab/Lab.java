@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -330,6 +331,19 @@ public final class Lab {
     requireNode(node);
     requirePower(node);
     new DiskFault(directory.node(node)).enlarge(disk, wanted);
+  }
+
+  /** Gives each node the packages of a Debian suite that apt-get needs for its arguments. */
+  public void fetch(String suite, Function<NodeName, List<String>> aptArguments) {
+    requireUp();
+    directory.nodeNames().forEach(this::requirePower);
+    OfflineMirror mirror = new OfflineMirror(places, directory, progress);
+    try {
+      Parallel.run(
+          directory.nodeNames(), node -> mirror.fetch(node, suite, aptArguments.apply(node)));
+    } catch (IOException e) {
+      throw new LabFailure("Could not fetch the packages of " + suite, e);
+    }
   }
 
   private FileLock hold() {

@@ -4,6 +4,7 @@
 for service in corosync.service pacemaker.service corosync-qdevice.service sbd.service; do
   unit "$service"
   printf '%s %s\n%s %s\n' "$service" "$active" "$service" "$enabled"
+  [ ! -c "/etc/systemd/system/$service" ] || echo "$service masked"
   for link in /etc/systemd/system/corosync.service.wants /etc/systemd/system/corosync.service.requires; do
     [ ! -L "$link/$service" ] || echo "$service follows"
   done

@@ -212,7 +212,7 @@ class NodeEngineTest {
     stack.node("n1").installed("lxc", "1:5.0.2-1+deb12u3").installed("pacemaker", "2.1.5-1");
     stack.node("n2").installed("lxc", "1:5.0.2-1+deb12u4").installed("pacemaker", "3.0.0-2");
     assertThat(findings(stack))
-        .containsExactly("NOTE NODE-20 n1, n2: pacemaker: n1 has 2.1.5, n2 has 3.0.0");
+        .containsExactly("WARNING NODE-20 n1, n2: pacemaker: n1 has 2.1.5, n2 has 3.0.0");
   }
 
   @Test

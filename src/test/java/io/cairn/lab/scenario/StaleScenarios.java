@@ -13,6 +13,9 @@ record StaleScenarios(List<Scenario> all, Results results) {
   /** The estimate for a fixture or a scenario that has not passed. */
   private static final long UNKNOWN_SECONDS = 300;
 
+  /** With the gate, a longer scenario could exceed the time limit of CI. */
+  private static final long CI_SECONDS = 1500;
+
   /** First the scenarios that have not passed, then the oldest passes. */
   List<Scenario> within(Duration budget) {
     return fitting(oldestFirst(), budget);
@@ -26,7 +29,8 @@ record StaleScenarios(List<Scenario> all, Results results) {
    */
   List<Scenario> forCi(Duration budget, int turn, List<String> changedFiles) {
     List<Scenario> queue = new ArrayList<>(oldestFirst());
-    queue.removeIf(each -> results.of(each.id()).isEmpty());
+    queue.removeIf(
+        each -> results.of(each.id()).filter(row -> row.seconds() <= CI_SECONDS).isEmpty());
     Collections.rotate(queue, -turn);
     queue.sort(Comparator.comparing(each -> changedFiles.stream().noneMatch(each::covers)));
     return fitting(queue, budget);

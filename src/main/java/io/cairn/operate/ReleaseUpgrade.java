@@ -1,0 +1,163 @@
+package io.cairn.operate;
+
+import io.cairn.engine.Engines;
+import io.cairn.engine.fact.Distribution;
+import io.cairn.engine.node.NodeNeeds;
+import io.cairn.engine.pacemaker.PacemakerOperations;
+import io.cairn.engine.step.AptCommands;
+import io.cairn.engine.step.Command;
+import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.PlanSymbol;
+import io.cairn.engine.step.Step;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.NodeName;
+import io.cairn.plan.Plan;
+import io.cairn.shell.Reply;
+import io.cairn.shell.Script;
+import io.cairn.shell.Shell;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The upgrade of one node from Debian 12 to 13. The node records its stage, so the upgrade can
+ * resume.
+ */
+public record ReleaseUpgrade(ClusterConnection site, NodeName node) {
+  public static final Distribution.Debian TARGET = new Distribution.Debian("13");
+
+  private static final String STATE = "/var/lib/cairn-release-upgrade";
+
+  /**
+   * For sed -E: replaces only a suite, and no part of a URI or of a key's name (sources.list(5)).
+   */
+  private static final String NEW_SUITE =
+      "/^[[:space:]]*#/! s/([[:space:]:])bookworm\\b/\\1trixie/g";
+
+  private static final Guard IS_IDLE =
+      Guard.that(
+          "no DRBD resource is primary on this node",
+          "! grep -s ' ro:Primary/' /proc/drbd || exit 1");
+
+  /** As release-stage.sh prints them. */
+  public enum Stage {
+    UNSUPPORTED,
+    OLD,
+    INSTALLING,
+    INSTALLED,
+    REBOOTED,
+    NEW;
+
+    public boolean isUnfinished() {
+      return this == INSTALLING || this == INSTALLED || this == REBOOTED;
+    }
+  }
+
+  /** Empty if the node did not answer. */
+  public Optional<Stage> stage() {
+    return site.ask(node, script("release-stage.sh").text())
+        .filter(Reply::ok)
+        .map(reply -> Stage.valueOf(reply.out().strip()));
+  }
+
+  /** The packages for apt-get full-upgrade; a final hyphen removes one (apt-get(8)). */
+  public static List<String> packages(Cluster cluster, NodeName node, Engines engines) {
+    List<String> packages =
+        new ArrayList<>(new NodeNeeds(engines.all()).packages(cluster, node, TARGET));
+    packages.addAll(NodeNeeds.servicePackages(cluster, node));
+    // in Debian 13 it depends on every agent, and so on the SDKs of several clouds
+    packages.add("fence-agents-");
+    return packages;
+  }
+
+  /** Checks and downloads; installs nothing, and leaves the node's apt sources unchanged. */
+  public Step prepare(Engines engines) {
+    return Step.node("release", "prepare", node)
+        .says("Check and download the upgrade to " + TARGET.name(), "requested")
+        .runs(
+            Command.script(AptCommands.PATIENTLY),
+            Command.script(
+                script("release-prepare.sh")
+                    .with("newSuite", NEW_SUITE)
+                    .withShell("packages", Shell.join(packages(site.cluster(), node, engines)))
+                    .text()))
+        .build();
+  }
+
+  /**
+   * The packages that the prepared upgrade removes, except renamed libraries; empty if the node did
+   * not answer.
+   */
+  public Optional<List<String>> removals() {
+    return site.ask(node, "cat " + STATE + "/simulation")
+        .filter(Reply::ok)
+        .map(reply -> removals(reply.out()));
+  }
+
+  /**
+   * Debian 13 has added t64 to the names of many libraries
+   * (wiki.debian.org/ReleaseGoals/64bit-time).
+   */
+  private static List<String> removals(String simulation) {
+    Set<String> renamed =
+        named("Inst ", simulation).map(name -> name.replace("t64", "")).collect(Collectors.toSet());
+    return named("Remv ", simulation).filter(name -> !renamed.contains(name)).sorted().toList();
+  }
+
+  private static Stream<String> named(String action, String simulation) {
+    return simulation
+        .lines()
+        .filter(line -> line.startsWith(action))
+        .map(line -> line.split(" ", 3)[1]);
+  }
+
+  /** Installs the prepared upgrade, or waits for the installation that is running. */
+  public Plan install() {
+    boolean isMember = PacemakerOperations.members(site.cluster()).contains(node);
+    String install =
+        script("release-install.sh")
+            .with("newSuite", NEW_SUITE)
+            .with("units", isMember ? "pacemaker.service corosync.service" : "")
+            .with("wrappers", AptCommands.WRAPPERS)
+            .withShell("patiently", AptCommands.PATIENTLY)
+            .text();
+    return Plan.of(
+        List.of(
+            Step.node("release", "install", node)
+                .says("Install " + TARGET.name(), "requested")
+                .mark(PlanSymbol.CHANGE)
+                .effect(Effect.DISRUPTIVE)
+                .guard(IS_IDLE)
+                .runs(
+                    Command.put(ManagedFile.whole(STATE + "/install.sh", install)),
+                    Command.script(script("release-follow.sh").text()))
+                .build()));
+  }
+
+  public Plan reboot() {
+    return Plan.of(
+        new Upgrade(site, node)
+            .reboot().steps().stream().map(step -> step.guardedBy(IS_IDLE)).toList());
+  }
+
+  public Plan finish() {
+    return Plan.of(
+        List.of(
+            Step.node("release", "finish", node)
+                .says("Remove the records of the upgrade", "the node is back in service")
+                // in this order, an interruption never leaves an earlier stage
+                .runs(
+                    Command.exec("rm", "--force", "--recursive", "--", STATE + "/begun", STATE),
+                    Command.exec("sync"))
+                .build()));
+  }
+
+  private static Script script(String name) {
+    return Script.resource(ReleaseUpgrade.class, name).with("state", STATE);
+  }
+}
