@@ -124,7 +124,7 @@ class ArchitectureTest {
     "io.cairn.view.."
   };
 
-  private static final JavaClasses CAIRN =
+  static final JavaClasses CAIRN =
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
           .importPackages("io.cairn");

@@ -83,7 +83,12 @@ public record RunLoad(
                               "The file names no port of "
                                   + layer
                                   + ": give the page with --url.")));
-      case Layer _ ->
+      case Layer.Existing _,
+          Layer.Partition _,
+          Layer.Raid _,
+          Layer.Lvm _,
+          Layer.Drbd _,
+          Layer.Top _ ->
           throw new UserException(
               layer + " is neither a file system nor a service nor a floating IP.");
     };

@@ -246,7 +246,14 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
                   case Layer.Guest _ -> true;
                   // otherwise the service's own unit decides about restarts
                   case Layer.Service _ -> isAutomatic();
-                  case Layer _ -> false;
+                  case Layer.Existing _,
+                      Layer.Partition _,
+                      Layer.Raid _,
+                      Layer.Lvm _,
+                      Layer.Drbd _,
+                      Layer.FileSystem _,
+                      Layer.Top _ ->
+                      false;
                 })
         .flatMap(layer -> Units.active(layer, cluster).stream())
         .toList();

@@ -15,6 +15,7 @@ import io.cairn.graph.DevicePath;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
 import io.cairn.graph.Memoized;
+import io.cairn.graph.Neighbors;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.unit.Size;
 import java.util.HashSet;
@@ -235,10 +236,7 @@ public final class Context {
 
   /** The layers directly above this one on that node. */
   public List<Layer> above(Layer layer, NodeName node) {
-    return cluster.above(layer).stream()
-        .filter(upper -> cluster.nodesOf(upper).contains(node))
-        .filter(upper -> cluster.allBelow(upper, node).contains(new Below.OnLayer(layer.name())))
-        .toList();
+    return cluster.above(layer, node);
   }
 
   /** A guard that the backing, once created on that node, reads as zeros. */
@@ -254,7 +252,7 @@ public final class Context {
 
   /** The commands that must run on the node right before the layer's device grows. */
   public List<Command> beforeItGrows(Layer layer, NodeName node) {
-    return cluster.above(layer).stream()
+    return Neighbors.in(cluster).upToConsumers(layer).stream()
         .flatMap(
             upper ->
                 engines
@@ -266,12 +264,13 @@ public final class Context {
   }
 
   /**
-   * The conditions that all layers directly above are prepared for this one to grow on that node.
+   * The conditions that all layers up to the consumers are prepared for this one to grow on that
+   * node.
    */
   public Set<Condition> abovePrepared(Layer layer, NodeName node) {
     Set<Condition> prepared = new HashSet<>();
-    cluster
-        .above(layer)
+    Neighbors.in(cluster)
+        .upToConsumers(layer)
         .forEach(upper -> prepared.add(Condition.preparedForGrowth(upper.name(), node)));
     return Set.copyOf(prepared);
   }

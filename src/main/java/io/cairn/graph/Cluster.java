@@ -286,9 +286,17 @@ public final class Cluster {
     return grounds;
   }
 
-  /** The layers directly over this one, in file order. */
+  /** The layers directly over this one, in file order. Rules ask {@link Neighbors}. */
   public List<Layer> above(Layer layer) {
     return stacking.above(layer.name()).stream().map(this::layer).toList();
+  }
+
+  /** The layers directly over this one on that node, in file order. */
+  public List<Layer> above(Layer layer, NodeName node) {
+    return above(layer).stream()
+        .filter(upper -> nodesOf(upper).contains(node))
+        .filter(upper -> allBelow(upper, node).contains(new Below.OnLayer(layer.name())))
+        .toList();
   }
 
   /** This layer and everything over it, bottom up. */
@@ -412,7 +420,13 @@ public final class Cluster {
     return switch (layer) {
       case Layer.Drbd resource -> resource.pair().map(near -> layer(near.lower())).orElse(layer);
       case Layer.GlusterMount _ -> lowerLayers(layer).getFirst();
-      case Layer _ -> layer;
+      case Layer.Existing _,
+          Layer.Partition _,
+          Layer.Raid _,
+          Layer.Lvm _,
+          Layer.FileSystem _,
+          Layer.Top _ ->
+          layer;
     };
   }
 

@@ -42,7 +42,12 @@ public sealed interface Mobility {
       case Layer.Drbd drbd -> drbd.isShared() ? new Shared(Optional.of(drbd)) : new MovesWith(drbd);
       case Layer.Gluster _ -> new Shared(Optional.empty());
       case Layer.Service _ when lower.isEmpty() -> new Shared(Optional.empty());
-      case Layer _ ->
+      case Layer.Existing _,
+          Layer.Partition _,
+          Layer.Raid _,
+          Layer.Lvm _,
+          Layer.FileSystem _,
+          Layer.Top _ ->
           lower.stream().max(Comparator.comparing(Mobility::bonds)).orElseGet(Fixed::new);
     };
   }

@@ -6,6 +6,7 @@ import io.cairn.engine.backup.BackupOperations;
 import io.cairn.engine.machine.DiskListRules;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Neighbors;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.VmDisks;
 import io.cairn.plan.Plan;
@@ -169,7 +170,7 @@ public final class InPlaceRestore {
       VmDisks.userOf(layer, context.cluster())
           .filter(context.cluster().bottomUpOn(node)::contains)
           .ifPresent(vm -> uses.add(new Use(vm, node)));
-      context.cluster().above(layer).stream()
+      Neighbors.in(context.cluster()).consumers(layer).stream()
           .filter(Layer.Export.class::isInstance)
           .flatMap(target -> context.cluster().upFrom(target).stream())
           .forEach(upper -> uses.add(new Use(upper, node)));

@@ -238,11 +238,10 @@ public final class ManualFailover {
    * node.
    */
   private static Layer.Drbd wanted(Context context, Layer.Drbd base) {
-    return context.cluster().above(base).stream()
-        .filter(Layer.Drbd.class::isInstance)
-        .map(Layer.Drbd.class::cast)
+    return context
+        .cluster()
+        .thirdCopyOf(base)
         .filter(upper -> ResourceRelocation.primaries(context, upper).isEmpty())
-        .findFirst()
         .orElse(base);
   }
 

@@ -8,6 +8,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystemFormat;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
+import io.cairn.graph.Neighbors;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.VmDisks;
 import java.util.Collections;
@@ -84,7 +85,11 @@ sealed interface SnapshotTarget {
               .flatMap(engine -> engine.snapshotSource(top, cluster))
               .map(kept -> kept.equals(top) ? new Subvolumes(top) : of(kept, context))
               .orElseGet(() -> nothing(top.name() + " has no data of its own to snapshot."));
-      case Layer _ ->
+      case Layer.Existing _,
+          Layer.Partition _,
+          Layer.Raid _,
+          Layer.VolumeGroup _,
+          Layer.ThinPool _ ->
           nothing(layer.name() + " is of type " + layer.type() + ", which has no snapshots.");
     };
   }
@@ -129,7 +134,7 @@ sealed interface SnapshotTarget {
 
   private static SnapshotTarget ofVolume(Layer volume, Context context) {
     Cluster cluster = context.cluster();
-    for (Layer above : cluster.above(volume)) {
+    for (Layer above : Neighbors.in(cluster).consumers(volume)) {
       if (above instanceof Layer.Drbd resource) {
         return replicas(resource, cluster);
       }

@@ -43,7 +43,8 @@ public final class LayerWords {
       case Layer.Drbd drbd -> List.of("protocol " + drbd.options().protocol());
       case Layer.FileSystem fileSystem -> List.of(fileSystem.mount());
       case Layer.Top top -> top.sign().stream().toList();
-      case Layer _ -> size.map(Size::toString).stream().toList();
+      case Layer.Existing _, Layer.Partition _, Layer.Raid _, Layer.VolumeGroup _ ->
+          size.map(Size::toString).stream().toList();
     };
   }
 
@@ -80,7 +81,14 @@ public final class LayerWords {
           Stream.concat(
                   top.made().stream(), top.yields().map(first -> "yields to " + first).stream())
               .toList();
-      case Layer _ -> List.of();
+      case Layer.Existing _,
+          Layer.Partition _,
+          Layer.Raid _,
+          Layer.VolumeGroup _,
+          Layer.ThinVolume _,
+          Layer.Drbd _,
+          Layer.FileSystem _ ->
+          List.of();
     };
   }
 

@@ -137,7 +137,14 @@ record SharedAddress(Layer.Address layer, Context context) {
                       case Layer.GlusterMount mount -> mounted(mount.mount()).stream();
                       case Layer.FileSystem mount when cluster().isShared(mount) ->
                           mounted(mount.mount()).stream();
-                      case Layer _ -> Optional.<String>empty().stream();
+                      case Layer.Existing _,
+                          Layer.Partition _,
+                          Layer.Raid _,
+                          Layer.Lvm _,
+                          Layer.Drbd _,
+                          Layer.FileSystem _,
+                          Layer.Top _ ->
+                          Optional.<String>empty().stream();
                     })
             .collect(Collectors.joining(" &&\n  "))
         + "\n";

@@ -6,7 +6,9 @@ import io.cairn.graph.Backup;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
+import io.cairn.graph.LayerTraits;
 import io.cairn.graph.Mobility;
+import io.cairn.graph.Neighbors;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.VmDisks;
 import java.util.Comparator;
@@ -30,19 +32,26 @@ record BackupItem(Layer layer) {
   }
 
   static boolean isOne(Layer layer, Cluster cluster) {
-    return switch (layer) {
+    return switch (LayerTraits.backupData(layer)) {
       // a brick is backed up as a part of its volume
-      case Layer.FileSystem files ->
-          cluster.above(files).stream().noneMatch(Layer.Gluster.class::isInstance);
-      case Layer.GlusterMount _ -> true;
-      case Layer.Machine machine -> !(below(machine, cluster) instanceof Layer.FileSystem);
-      case Layer.Volume _, Layer.Drbd _ ->
-          VmDisks.userOf(layer, cluster).isPresent()
-              || cluster.above(layer).stream()
-                  .allMatch(
-                      upper -> upper instanceof Layer.Address || upper instanceof Layer.Export);
-      case Layer _ -> false;
+      case FILES -> cluster.above(layer).stream().noneMatch(Layer.Gluster.class::isInstance);
+      case NETWORK_FILES -> true;
+      case BOOT_DISK -> !(below(layer, cluster) instanceof Layer.FileSystem);
+      case BLOCKS -> isInNoOtherBackup(layer, cluster);
+      case NONE -> false;
     };
+  }
+
+  /** Whether no backup of a layer above includes the device's data. */
+  private static boolean isInNoOtherBackup(Layer device, Cluster cluster) {
+    Neighbors neighbors = Neighbors.in(cluster);
+    List<Layer> between = neighbors.intermediates(device);
+    boolean isFurtherDisk =
+        Stream.concat(Stream.of(device), between.stream())
+            .anyMatch(each -> VmDisks.userOf(each, cluster).isPresent());
+    return between.stream().noneMatch(each -> isOne(each, cluster))
+        && (isFurtherDisk
+            || neighbors.consumers(device).stream().allMatch(LayerTraits::leavesBackupToDevice));
   }
 
   private static Layer below(Layer layer, Cluster cluster) {
@@ -84,11 +93,7 @@ record BackupItem(Layer layer) {
 
   /** The mount point; empty for a block device. */
   Optional<String> mount() {
-    return switch (layer) {
-      case Layer.FileSystem files -> Optional.of(files.mount());
-      case Layer.GlusterMount gluster -> Optional.of(gluster.mount());
-      case Layer _ -> Optional.empty();
-    };
+    return LayerTraits.mountPoint(layer);
   }
 
   /** Whether the layer is a shared file system, mounted on several nodes at once. */
@@ -137,11 +142,10 @@ record BackupItem(Layer layer) {
 
   /** The mount point or device that is read on that node. */
   String source(NodeName node, Context context) {
-    return switch (layer) {
-      case Layer.FileSystem fileSystem -> fileSystem.mount();
-      case Layer.GlusterMount gluster -> gluster.mount();
-      case Layer.Machine machine -> context.devicesBelow(machine, node).getFirst().text();
-      default -> context.device(layer, node).text();
+    return switch (LayerTraits.backupData(layer)) {
+      case FILES, NETWORK_FILES -> mount().orElseThrow();
+      case BOOT_DISK -> context.devicesBelow(layer, node).getFirst().text();
+      case BLOCKS, NONE -> context.device(layer, node).text();
     };
   }
 

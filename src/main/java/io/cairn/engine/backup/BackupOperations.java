@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.engine.Context;
 import io.cairn.engine.StoredBackup;
 import io.cairn.engine.step.Command;
+import io.cairn.engine.step.DeviceIdentity;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
@@ -240,12 +241,10 @@ public final class BackupOperations {
                 Guard.that(
                     device + " is a block device", "[ -b " + Shell.quote(device.text()) + " ]"));
     Stream.concat(Stream.of(layer), context.cluster().lowerLayers(layer).stream())
-        .filter(Layer.Drbd.class::isInstance)
+        .map(each -> DeviceIdentity.guards(each, device))
+        .filter(guards -> !guards.isEmpty())
         .findFirst()
-        .ifPresent(
-            drbd ->
-                step.guard(Guard.isDeviceOf(drbd.name(), device))
-                    .guard(Guard.isPrimary(drbd.name())));
+        .ifPresent(guards -> guards.forEach(step::guard));
     return step.guard(Guard.isClosed(device))
         .runs(script("write", layer.name().text(), id, device.text()))
         .build();

@@ -261,7 +261,13 @@ record BackupRules(Context context, Backup backup) {
       case Layer.FileSystem files when files.format() == FileSystemFormat.GFS2 -> false;
       case Layer.FileSystem _, Layer.Drbd _, Layer.Machine _ ->
           hasSnapshots(cluster.lowerLayers(layer), cluster);
-      default -> false;
+      case Layer.Existing _,
+          Layer.Partition _,
+          Layer.Raid _,
+          Layer.VolumeGroup _,
+          Layer.ThinPool _,
+          Layer.Top _ ->
+          false;
     };
   }
 

@@ -59,7 +59,14 @@ record SnapshotSpace(Context context, Backup backup, NodeName node) {
       // further disks have backups of their own
       case Layer.Machine _ -> below(layer).limit(1).flatMap(this::thickVolumes);
       case Layer.FileSystem _, Layer.Drbd _ -> below(layer).flatMap(this::thickVolumes);
-      case Layer _ -> Stream.of();
+      case Layer.Existing _,
+          Layer.Partition _,
+          Layer.Raid _,
+          Layer.VolumeGroup _,
+          Layer.ThinPool _,
+          Layer.ThinVolume _,
+          Layer.Top _ ->
+          Stream.of();
     };
   }
 

@@ -10,6 +10,8 @@ import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.BlankDevice;
 import io.cairn.graph.DevicePath;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LayerTraits;
+import io.cairn.graph.Neighbors;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.unit.Size;
 import java.util.ArrayList;
@@ -162,7 +164,8 @@ final class DiskRules {
 
   /** The backing devices of a replicated layer must have the same number of sectors. */
   private static List<Finding> unequal(Layer.Partition layer, Context context) {
-    if (context.cluster().above(layer).stream().noneMatch(Layer.Drbd.class::isInstance)) {
+    if (Neighbors.in(context.cluster()).consumers(layer).stream()
+        .noneMatch(LayerTraits::needsEqualBackings)) {
       return List.of();
     }
     Map<NodeName, Size> sizes = new LinkedHashMap<>();

@@ -10,6 +10,7 @@ import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.DevicePath;
 import io.cairn.graph.ExistingDevice;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Neighbors;
 import io.cairn.graph.NodeName;
 
 /** The engine for partitions with {@code existing: true}. */
@@ -36,7 +37,9 @@ public final class ExistingPartitions extends ExistingEngine {
 
   /** An error only if a layer needs the partition; an array may be running degraded without it. */
   private static Finding notFound(Layer.Existing layer, NodeName node, Context context) {
-    boolean isNeeded = context.above(layer, node).stream().anyMatch(upper -> !isArray(upper));
+    boolean isNeeded =
+        Neighbors.in(context.cluster()).consumers(layer, node).stream()
+            .anyMatch(upper -> !isArray(upper));
     return (isNeeded
             ? Finding.error(Code.DISK_EXISTING_NOT_FOUND)
             : Finding.warning(Code.DISK_EXISTING_NOT_FOUND))

@@ -2,6 +2,7 @@ package io.cairn.engine.filesystem;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.step.BlankDevice;
+import io.cairn.engine.step.DeviceIdentity;
 import io.cairn.engine.step.Guard;
 import io.cairn.graph.Below;
 import io.cairn.graph.DevicePath;
@@ -48,8 +49,7 @@ record FileSystemGuards(Layer.FileSystem layer, NodeName node, DevicePath device
     return switch (lower) {
       case Layer.Partition _, Layer.Raid _, Layer.Existing _, Layer.Volume _ ->
           List.of(isBlockDevice());
-      case Layer.Drbd drbd ->
-          List.of(Guard.isDeviceOf(drbd.name(), device), Guard.isPrimary(drbd.name()));
+      case Layer.Drbd drbd -> DeviceIdentity.guards(drbd, device);
       case Layer.VolumeGroup _, Layer.ThinPool _, Layer.FileSystem _, Layer.Top _ ->
           throw new IllegalStateException(
               "This is a bug in Cairn: " + layer.name() + " over no block device");

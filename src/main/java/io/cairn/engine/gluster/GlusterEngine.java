@@ -70,7 +70,7 @@ public final class GlusterEngine implements LayerEngine {
   public List<Step> plan(Context context) {
     return Stream.concat(
             new TlsKey(context).steps().stream(),
-            context.cluster().bottomUp().stream()
+            ownLayers(context.cluster())
                 .flatMap(
                     layer ->
                         switch (layer) {
@@ -78,7 +78,6 @@ public final class GlusterEngine implements LayerEngine {
                               new VolumePlanner(volume, context).steps().stream();
                           case Layer.GlusterMount mount ->
                               new ClientMount(mount, context).steps().stream();
-                          case Layer _ -> Stream.of();
                         }))
         .toList();
   }
@@ -88,11 +87,12 @@ public final class GlusterEngine implements LayerEngine {
     if (!context.mayDestroy(layer)) {
       return List.of();
     }
-    return switch (layer) {
+    if (!(layer instanceof Layer.Gluster own)) {
+      throw new IllegalArgumentException("This is a bug in Cairn: not of Gluster: " + layer);
+    }
+    return switch (own) {
       case Layer.GlusterVolume volume -> new VolumePlanner(volume, context).forget();
       case Layer.GlusterMount mount -> new ClientMount(mount, context).forget();
-      case Layer _ ->
-          throw new IllegalArgumentException("This is a bug in Cairn: not of Gluster: " + layer);
     };
   }
 
@@ -128,7 +128,7 @@ public final class GlusterEngine implements LayerEngine {
 
   @Override
   public List<LayerState> states(Context context) {
-    return context.cluster().bottomUp().stream()
+    return ownLayers(context.cluster())
         .flatMap(
             layer ->
                 switch (layer) {
@@ -136,7 +136,6 @@ public final class GlusterEngine implements LayerEngine {
                       new VolumeStates(volume, context).all().stream();
                   case Layer.GlusterMount mount ->
                       new ClientMount(mount, context).states().stream();
-                  case Layer _ -> Stream.of();
                 })
         .toList();
   }
@@ -159,5 +158,11 @@ public final class GlusterEngine implements LayerEngine {
     return cluster.bottomUp().stream()
         .filter(Layer.GlusterVolume.class::isInstance)
         .map(Layer.GlusterVolume.class::cast);
+  }
+
+  private static Stream<Layer.Gluster> ownLayers(Cluster cluster) {
+    return cluster.bottomUp().stream()
+        .filter(Layer.Gluster.class::isInstance)
+        .map(Layer.Gluster.class::cast);
   }
 }

@@ -12,7 +12,7 @@ import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.graph.Below;
 import io.cairn.graph.DevicePath;
 import io.cairn.graph.Layer;
-import io.cairn.graph.LayerName;
+import io.cairn.graph.Neighbors;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.unit.Extents;
 import io.cairn.graph.unit.Percent;
@@ -42,13 +42,15 @@ record SnapshotPlacement(
 
   private Stream<DevicePath> redundant() {
     return context.cluster().allBelow(layers.group(), node).stream()
-        .filter(ground -> ground instanceof Below.OnLayer(var name) && isRedundant(name))
+        .filter(this::isRedundant)
         .map(ground -> context.device(ground, node));
   }
 
-  private boolean isRedundant(LayerName name) {
-    Layer layer = context.cluster().layer(name);
-    return layer instanceof Layer.Raid || layer instanceof Layer.Drbd;
+  private boolean isRedundant(Below.Ground ground) {
+    return Neighbors.in(context.cluster())
+        .provider(ground, node)
+        .filter(layer -> layer instanceof Layer.Raid || layer instanceof Layer.Drbd)
+        .isPresent();
   }
 
   private Extents free(List<DevicePath> on) {

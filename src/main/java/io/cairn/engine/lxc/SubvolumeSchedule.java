@@ -61,7 +61,14 @@ record SubvolumeSchedule(Layer layer, ContainerPaths place, Cluster cluster) {
                   layer, new ContainerPaths(fileSystem.name(), fileSystem), cluster));
       case Layer.Lxc container when ContainerPaths.of(container, cluster).hasSubvolumes() ->
           Stream.of(new SubvolumeSchedule(layer, ContainerPaths.of(container, cluster), cluster));
-      case Layer _ -> Stream.of();
+      case Layer.Existing _,
+          Layer.Partition _,
+          Layer.Raid _,
+          Layer.Lvm _,
+          Layer.Drbd _,
+          Layer.FileSystem _,
+          Layer.Top _ ->
+          Stream.of();
     };
   }
 

@@ -183,7 +183,13 @@ public final class SubvolumeSnapshots {
       case Layer.FileSystem fileSystem -> Optional.of(fileSystem);
       case Layer.Lxc container ->
           Optional.of(ContainerPaths.of(container, context.cluster()).below());
-      case Layer _ -> Optional.empty();
+      case Layer.Existing _,
+          Layer.Partition _,
+          Layer.Raid _,
+          Layer.Lvm _,
+          Layer.Drbd _,
+          Layer.Top _ ->
+          Optional.empty();
     };
   }
 

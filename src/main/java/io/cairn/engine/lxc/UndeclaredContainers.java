@@ -34,7 +34,7 @@ record UndeclaredContainers(NodeName node, Context context, NodeFacts facts) {
                 .forEach(name -> add(name, "snapshots on " + below.name(), seen));
         case Layer.Drbd resource ->
             wanted(resource).forEach(name -> add(name, "it starts with " + resource.name(), seen));
-        case Layer _ -> {}
+        case Layer.Existing _, Layer.Partition _, Layer.Raid _, Layer.Lvm _, Layer.Top _ -> {}
       }
     }
     return seen.entrySet().stream()

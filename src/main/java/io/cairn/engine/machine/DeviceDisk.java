@@ -5,6 +5,7 @@ import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.BlankDevice;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.CreationMarker;
+import io.cairn.engine.step.DeviceIdentity;
 import io.cairn.engine.step.Guard;
 import io.cairn.graph.Below;
 import io.cairn.graph.DevicePath;
@@ -84,10 +85,8 @@ record DeviceDisk(Layer.Machine layer, NodeName node, DevicePath device, Context
   public List<Guard> isTheOneMeant() {
     List<Guard> guards = new ArrayList<>();
     guards.add(Guard.that(device + " is a block device", "[ -b " + quoted() + " ]"));
-    if (ground() instanceof Below.OnLayer(var name)
-        && context.cluster().layer(name) instanceof Layer.Drbd drbd) {
-      guards.add(Guard.isDeviceOf(drbd.name(), device));
-      guards.add(Guard.isPrimary(drbd.name()));
+    if (ground() instanceof Below.OnLayer(var name)) {
+      guards.addAll(DeviceIdentity.guards(context.cluster().layer(name), device));
     }
     return List.copyOf(guards);
   }

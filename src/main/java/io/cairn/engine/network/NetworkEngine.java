@@ -81,7 +81,13 @@ public final class NetworkEngine implements Engine {
                 switch (layer) {
                   case Layer.Address ip -> Stream.of(ip.address().address());
                   case Layer.Drbd drbd -> drbd.pair().map(pair -> pair.address()).stream();
-                  case Layer _ -> Stream.empty();
+                  case Layer.Existing _,
+                      Layer.Partition _,
+                      Layer.Raid _,
+                      Layer.Lvm _,
+                      Layer.FileSystem _,
+                      Layer.Top _ ->
+                      Stream.empty();
                 })
         .collect(Collectors.toSet());
   }

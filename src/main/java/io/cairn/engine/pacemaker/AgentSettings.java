@@ -71,7 +71,14 @@ record AgentSettings(Members members, NodeName node, Engines engines) {
                 switch (layer) {
                   case Layer.Address address -> Stream.of(address.network());
                   case Layer.Guest guest -> guest.nics().stream().map(GuestNic::network);
-                  case Layer _ -> Stream.empty();
+                  case Layer.Existing _,
+                      Layer.Partition _,
+                      Layer.Raid _,
+                      Layer.Lvm _,
+                      Layer.Drbd _,
+                      Layer.FileSystem _,
+                      Layer.Top _ ->
+                      Stream.empty();
                 })
         .map(cluster::network)
         .filter(network -> network.isOn(node));

@@ -6,6 +6,8 @@ import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.BlockDevices.Device;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LayerTraits;
+import io.cairn.graph.Neighbors;
 import io.cairn.graph.RaidLevel;
 import io.cairn.graph.unit.Size;
 import java.util.List;
@@ -165,7 +167,8 @@ final class GrowthRules {
               + " group.");
 
   private static Optional<Reason> ofParity(RaidView view, Context context, MdArray array) {
-    if (context.above(view.layer(), view.node()).stream().anyMatch(Layer.Drbd.class::isInstance)) {
+    if (Neighbors.in(context.cluster()).consumers(view.layer(), view.node()).stream()
+        .anyMatch(LayerTraits::keepsMetadataAtEnd)) {
       // the marker of the former end does not survive a boot before the array has its new size
       return Optional.of(
           new Reason(

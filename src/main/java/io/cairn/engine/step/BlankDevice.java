@@ -5,7 +5,7 @@ import io.cairn.engine.fact.Probe;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DevicePath;
-import io.cairn.graph.Layer;
+import io.cairn.graph.LayerTraits;
 import io.cairn.graph.Manual;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.unit.Size;
@@ -23,15 +23,11 @@ import java.util.Optional;
 public final class BlankDevice {
   private BlankDevice() {}
 
-  /**
-   * Whether a device may hold data that predates Cairn. Its own resources, arrays and volumes
-   * cannot: they are created on devices that were proven blank.
-   */
+  /** Whether a device may hold data that predates Cairn. */
   public static boolean isToBeProven(Below.Ground device, Cluster cluster) {
     return switch (device) {
       case Below.OnDisk _ -> true;
-      case Below.OnLayer(var lower) ->
-          cluster.layer(lower) instanceof Layer.Partition || cluster.layer(lower).isExisting();
+      case Below.OnLayer(var lower) -> LayerTraits.mayHoldForeignData(cluster.layer(lower));
     };
   }
 

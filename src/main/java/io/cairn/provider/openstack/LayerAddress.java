@@ -43,7 +43,13 @@ record LayerAddress(
               .map(
                   pair ->
                       new LayerAddress(stacked.name(), pair.address(), Optional.empty(), false));
-      default -> Stream.empty();
+      case Layer.Existing _,
+          Layer.Partition _,
+          Layer.Raid _,
+          Layer.Lvm _,
+          Layer.FileSystem _,
+          Layer.Top _ ->
+          Stream.empty();
     };
   }
 

@@ -72,7 +72,14 @@ record Placement(Cluster cluster, CloudFacts facts, Map<NodeName, String> hosts)
       case Layer.Drbd resource when cluster.thirdCopyOf(resource).isEmpty() -> Stream.of(nodes);
       case Layer.GlusterVolume volume ->
           nodes.stream().gather(Gatherers.windowFixed(volume.replica()));
-      default -> Stream.empty();
+      case Layer.Existing _,
+          Layer.Partition _,
+          Layer.Raid _,
+          Layer.Lvm _,
+          Layer.Drbd _,
+          Layer.FileSystem _,
+          Layer.Top _ ->
+          Stream.empty();
     };
   }
 

@@ -2,10 +2,10 @@ package io.cairn.engine.drbd.command;
 
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.snapshot.SnapshotTags;
-import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DrbdOptions;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Neighbors;
 import io.cairn.graph.NodeName;
 import java.util.Collection;
 import java.util.Optional;
@@ -71,10 +71,8 @@ public record ResyncSnapshots(Layer.Drbd resource, Cluster cluster) {
     if (!cluster.nodesOf(resource).contains(node)) {
       return Optional.empty();
     }
-    return switch (cluster.below(resource, node)) {
-      case Below.OnDisk _ -> Optional.empty();
-      case Below.OnLayer(var name) ->
-          Optional.of(cluster.layer(name)).filter(layer -> layer instanceof Layer.Volume);
-    };
+    return Neighbors.in(cluster)
+        .provider(cluster.below(resource, node), node)
+        .filter(Layer.Volume.class::isInstance);
   }
 }

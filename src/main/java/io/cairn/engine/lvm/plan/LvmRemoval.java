@@ -80,7 +80,13 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
       case Layer.VolumeGroup group -> !group.isExisting();
       case Layer.ThinPool pool -> volume.pool().filter(pool.name().text()::equals).isPresent();
       // a thin snapshot does not depend on its origin
-      default ->
+      case Layer.Existing _,
+          Layer.Partition _,
+          Layer.Raid _,
+          Layer.Volume _,
+          Layer.Drbd _,
+          Layer.FileSystem _,
+          Layer.Top _ ->
           volume.origin().filter(layer.name().text()::equals).isPresent()
               && !volume.type().equals("thin");
     };

@@ -15,6 +15,7 @@ import io.cairn.engine.step.BlankDevice;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.CreateIfMissing;
+import io.cairn.engine.step.DeviceIdentity;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
@@ -284,10 +285,8 @@ public final class VgPlanner {
     DevicePath device = context.device(ground, node);
     List<Guard> all = new ArrayList<>();
     all.add(Guard.that(device + " is a block device", "[ -b " + Shell.quote(device.text()) + " ]"));
-    if (ground instanceof Below.OnLayer(var name)
-        && context.cluster().layer(name) instanceof Layer.Drbd) {
-      all.add(Guard.isDeviceOf(name, device));
-      all.add(Guard.isPrimary(name));
+    if (ground instanceof Below.OnLayer(var name)) {
+      all.addAll(DeviceIdentity.guards(context.cluster().layer(name), device));
     }
     facts
         .node()

@@ -12,6 +12,7 @@ import io.cairn.graph.Below;
 import io.cairn.graph.DevicePath;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerName;
+import io.cairn.graph.Neighbors;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.RaidLevel;
 import io.cairn.graph.unit.Extents;
@@ -70,8 +71,9 @@ public record VgCapacity(
 
   /** On a striped device pvcreate(8) aligns the data to a full stripe; an md chunk is 512 KiB. */
   private static Size dataStart(Below.Ground ground, NodeName node, Context context) {
-    if (ground instanceof Below.OnLayer(var name)
-        && context.cluster().layer(name) instanceof Layer.Raid raid
+    Optional<Layer> provider = Neighbors.in(context.cluster()).provider(ground, node);
+    if (provider.isPresent()
+        && provider.get() instanceof Layer.Raid raid
         && raid.level() != RaidLevel.RAID1) {
       int members = context.cluster().allBelow(raid, node).size();
       return new Size(Extents.DATA_START.bytes() + members * CHUNK.bytes());
