@@ -1,6 +1,7 @@
 package io.cairn.engine;
 
 import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.graph.NodeName;
 
 /**
@@ -65,7 +66,7 @@ public final class FencePeer {
    * block all writes.
    */
   public static Condition isThere(NodeName node) {
-    return new Condition("who fences a copy on " + node);
+    return NodeCondition.FENCE_PEER_HANDLER.on(node);
   }
 
   /**

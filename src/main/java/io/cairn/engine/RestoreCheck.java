@@ -2,8 +2,8 @@ package io.cairn.engine;
 
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.NodeName;
 import java.util.Optional;
@@ -25,7 +25,7 @@ public final class RestoreCheck {
             Step.node(engine, "trial", node)
                 .says("Install the restore test for " + what, script.path() + " is not as declared")
                 .runs(Command.put(script))
-                .needs(Condition.node("packages", node))
+                .needs(NodeCondition.PACKAGES.on(node))
                 .build());
   }
 }

@@ -5,6 +5,8 @@ import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.HandOverCondition;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.step.Subject;
@@ -24,12 +26,12 @@ import java.util.stream.Collectors;
  * fence-peer handler and the layers have their units; then it makes way for Cairn's.
  */
 record HandOverPlanner(Context context) {
-  private static final Condition INSTALLED = new Condition("packages installed for the hand-over");
-  private static final Condition CONVERTED = new Condition("layers converted");
-  private static final Condition STARTED = new Condition("units started");
-  private static final Condition STOPPED = new Condition("former Pacemaker stopped");
-  private static final Condition RETIRED = new Condition("former Pacemaker retired");
-  private static final Condition APPLIED = new Condition("hand-over applied");
+  private static final Condition INSTALLED = HandOverCondition.PACKAGES_INSTALLED.reached();
+  private static final Condition CONVERTED = HandOverCondition.LAYERS_CONVERTED.reached();
+  private static final Condition STARTED = HandOverCondition.UNITS_STARTED.reached();
+  private static final Condition STOPPED = HandOverCondition.FOREIGN_PACEMAKER_STOPPED.reached();
+  private static final Condition RETIRED = HandOverCondition.FOREIGN_PACEMAKER_RETIRED.reached();
+  private static final Condition APPLIED = HandOverCondition.APPLIED.reached();
 
   List<Step> around(List<Step> others) {
     List<FormerNode> nodes = FormerNode.all(context);
@@ -80,7 +82,7 @@ record HandOverPlanner(Context context) {
     Set<Condition> needs = new HashSet<>(Set.of(Preparation.DONE));
     Set<Condition> provides = new HashSet<>(Set.of(APPLIED));
     if (step.provides().contains(Condition.member(step.node()))
-        || step.provides().contains(Condition.node("pacemaker", step.node()))) {
+        || step.provides().contains(NodeCondition.PACEMAKER.on(step.node()))) {
       needs.addAll(Set.of(STARTED, RETIRED));
     }
     if (step.subject() instanceof Subject.OfLayer(var name)) {

@@ -8,6 +8,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.HandOverCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Failover;
@@ -26,10 +27,11 @@ import java.util.stream.Stream;
 /** The steps of a hand-over on one node that precede those of all other engines. */
 record Preparation(Context context, FormerNode node) {
   /** The condition that every node is prepared. */
-  static final Condition DONE = new Condition("hand-over prepared");
+  static final Condition DONE = HandOverCondition.PREPARED.reached();
 
-  private static final Condition KEPT = new Condition("former configuration kept");
-  private static final Condition UNMANAGED = new Condition("former resources unmanaged");
+  private static final Condition KEPT = HandOverCondition.FOREIGN_CONFIGURATION_KEPT.reached();
+  private static final Condition UNMANAGED =
+      HandOverCondition.FOREIGN_RESOURCES_UNMANAGED.reached();
 
   private static final Guard NO_SBD =
       Guard.that("SBD does not run", "! systemctl --quiet is-active sbd.service");

@@ -9,6 +9,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.HandOverCondition;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
@@ -23,11 +24,12 @@ import java.util.stream.Stream;
 
 /** The steps that give an adopted cluster back to its former configuration. */
 public record ReleasePlanner(Context context) {
-  private static final Condition UNMANAGED = new Condition("Cairn's Pacemaker stopped");
-  private static final Condition RESTORED = new Condition("former files restored");
-  private static final Condition ADJUSTED = new Condition("former DRBD settings applied");
-  private static final Condition STARTED = new Condition("former Pacemaker started");
-  private static final Condition RESUMED = new Condition("former Pacemaker manages");
+  private static final Condition UNMANAGED = HandOverCondition.OWN_PACEMAKER_STOPPED.reached();
+  private static final Condition RESTORED = HandOverCondition.FOREIGN_FILES_RESTORED.reached();
+  private static final Condition ADJUSTED =
+      HandOverCondition.FOREIGN_DRBD_SETTINGS_APPLIED.reached();
+  private static final Condition STARTED = HandOverCondition.FOREIGN_PACEMAKER_STARTED.reached();
+  private static final Condition RESUMED = HandOverCondition.FOREIGN_PACEMAKER_MANAGES.reached();
 
   /** The reason why the former configuration cannot be restored; empty if it can. */
   public Optional<String> obstacle() {
@@ -88,8 +90,8 @@ public record ReleasePlanner(Context context) {
       steps.add(
           content.apply(
               Step.node("release", verb + "-" + turn, nodes.get(turn - 1).name())
-                  .needs(new Condition(verb + (turn - 1)))
-                  .provides(new Condition(verb + turn))));
+                  .needs(Condition.turnDone(verb, turn - 1))
+                  .provides(Condition.turnDone(verb, turn))));
     }
     return steps;
   }

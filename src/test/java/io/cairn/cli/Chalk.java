@@ -13,6 +13,7 @@ import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
@@ -60,7 +61,7 @@ final class Chalk implements FakeLayerEngine, Activatable {
         steps.add(
             mark(Step.node("tools", "write", node), node, "tools")
                 .says("Fetch chalk", "there is none")
-                .provides(Condition.node("tools", node))
+                .provides(NodeCondition.TOOLS.on(node))
                 .build());
       }
     }
@@ -88,7 +89,7 @@ final class Chalk implements FakeLayerEngine, Activatable {
   private Step make(Layer layer, NodeName node, Context context) {
     return mark(Step.layer(layer.name(), "make", node), node, layer.name().text())
         .says("Draw it", "it is not there")
-        .needs(Condition.node("tools", node))
+        .needs(NodeCondition.TOOLS.on(node))
         .needs(context.belowReady(layer, node))
         .provides(Condition.ready(layer.name(), node))
         .build();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
 import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.LayerCondition;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
@@ -60,8 +62,8 @@ class SelectionTest {
 
   @Test
   void stepBringsAllThatItNeedsFromOtherLayersAndNodes() throws IOException {
-    Condition packages = Condition.node("packages", NODE2);
-    Condition up = new Condition("r0 up on node2");
+    Condition packages = NodeCondition.PACKAGES.on(NODE2);
+    Condition up = LayerCondition.UP.of(new LayerName("r0"), new NodeName("node2"));
     Plan plan =
         Plan.of(
             List.of(

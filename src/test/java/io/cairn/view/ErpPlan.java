@@ -9,7 +9,9 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
+import io.cairn.engine.step.SampleCondition;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.NodeName;
 import io.cairn.plan.Plan;
@@ -70,7 +72,7 @@ public final class ErpPlan {
                 : "drbd-utils and lxc are not installed")
         .runs(Command.exec("apt-get", "install", "--yes", "--", "btrfs-progs", "drbd-utils", "lxc"))
         .check(new Guard("drbdadm is there", Command.exec("test", "-x", "/usr/sbin/drbdadm")))
-        .provides(Condition.node("packages", node))
+        .provides(NodeCondition.PACKAGES.on(node))
         .build();
   }
 
@@ -84,7 +86,7 @@ public final class ErpPlan {
                 ManagedFile.block(
                     "/etc/network/interfaces", "lan", "auto br0\niface br0 inet static\n")),
             Command.script("ifdown eth0\nifup br0"))
-        .provides(Condition.node("network", node))
+        .provides(NodeCondition.NETWORK.on(node))
         .build();
   }
 
@@ -93,8 +95,8 @@ public final class ErpPlan {
         .says("Make the shared secret of r0", "there is none")
         .guard(Guard.that("there is no secret yet", "! test -e /etc/cairn/r0.secret"))
         .runs(Command.script("umask 077; head -c 24 /dev/urandom | base64 > /etc/cairn/r0.secret"))
-        .needs(Condition.node("packages", NODE1))
-        .provides(new Condition("secret of r0"))
+        .needs(NodeCondition.PACKAGES.on(NODE1))
+        .provides(SampleCondition.SECRET.shownAs("secret of r0"))
         .build();
   }
 
@@ -106,7 +108,7 @@ public final class ErpPlan {
             Command.exec("cat", "/etc/cairn/r0.secret"),
             Command.script("umask 077; cat > /etc/cairn/r0.secret"))
         .check(Guard.that("the secret is there", "test -s /etc/cairn/r0.secret"))
-        .needs(new Condition("secret of r0"))
+        .needs(SampleCondition.SECRET.shownAs("secret of r0"))
         .build();
   }
 
@@ -117,8 +119,8 @@ public final class ErpPlan {
             Command.put(
                 ManagedFile.whole("/etc/drbd.d/r0.res", "resource r0 {\n  device minor 0;\n}\n")
                     .checkedBy("drbdadm", "--config-to-test", "{}", "sh-nop")))
-        .needs(Condition.node("packages", node))
-        .provides(new Condition("configuration of r0 on " + node))
+        .needs(NodeCondition.PACKAGES.on(node))
+        .provides(SampleCondition.CONFIGURATION.shownAs("configuration of r0 on " + node))
         .build();
   }
 
@@ -134,7 +136,7 @@ public final class ErpPlan {
             Command.exec("drbdadm", "create-md", "--force", "r0"),
             Command.exec("drbdadm", "up", "r0"))
         .check(Guard.that("r0 is connected", "drbdadm cstate r0 | grep --quiet Connected"))
-        .needs(new Condition("configuration of r0 on " + node))
+        .needs(SampleCondition.CONFIGURATION.shownAs("configuration of r0 on " + node))
         .provides(Condition.ready(layer("r0"), node))
         .build();
   }

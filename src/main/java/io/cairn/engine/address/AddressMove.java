@@ -5,6 +5,7 @@ import io.cairn.engine.Health;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
@@ -60,7 +61,7 @@ public record AddressMove(Layer.Address layer, Context context) {
   /** The steps of the move. A node that does not answer keeps its priority. */
   public List<Step> steps(NodeName to) {
     List<Step> steps = new ArrayList<>();
-    Condition ranked = new Condition(layer.name() + " prefers " + to);
+    Condition ranked = LayerCondition.PREFERRED.of(layer.name(), to);
     for (NodeName node : context.cluster().nodesOf(layer)) {
       if (context.facts(node).isPresent()) {
         boolean isTarget = node.equals(to);

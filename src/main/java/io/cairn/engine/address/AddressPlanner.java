@@ -7,6 +7,7 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
@@ -86,7 +87,7 @@ record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
             .says("Install the systemd unit of the floating IP", "its unit is not as declared")
             .mark(facts.file(file.path()).isMissing() ? PlanSymbol.CREATE : PlanSymbol.CHANGE)
             .runs(commands)
-            .needs(Condition.node("packages", node))
+            .needs(NodeCondition.PACKAGES.on(node))
             .provides(Condition.ready(layer.name(), node))
             .build());
   }
@@ -110,7 +111,7 @@ record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
                 "ip -oneline address show to " + layer.address().address() + " | grep --quiet ."))
         .needs(context.belowReady(layer, node))
         .needs(below())
-        .needs(Condition.node("network", node), Condition.ready(layer.name(), node))
+        .needs(NodeCondition.NETWORK.on(node), Condition.ready(layer.name(), node))
         .provides(Condition.active(layer.name(), node))
         .build();
   }

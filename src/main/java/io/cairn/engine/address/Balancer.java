@@ -4,9 +4,9 @@ import io.cairn.engine.Context;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.TableWatch;
@@ -140,7 +140,7 @@ record Balancer(Layer.Address layer, int number, Context context) {
             .runs(missing.stream().map(Command::put).toList())
             .runs(UnitCommands.enable(unit(layer)), UnitCommands.renew(unit(layer)), activate)
             .check(Guard.that("HAProxy runs", "systemctl is-active -- " + Shell.quote(unit(layer))))
-            .needs(Condition.node("packages", node), Condition.node("network", node))
+            .needs(NodeCondition.PACKAGES.on(node), NodeCondition.NETWORK.on(node))
             .build());
   }
 

@@ -10,6 +10,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
@@ -280,7 +281,7 @@ record SharedAddress(Layer.Address layer, Context context) {
                 sleep 1
                 systemctl --quiet is-active -- %1$s || { journalctl --unit=%1$s --no-pager --lines=8 --output=cat; exit 1; }"""
                     .formatted(unit())))
-        .needs(Condition.node("packages", node), Condition.node("network", node))
+        .needs(NodeCondition.PACKAGES.on(node), NodeCondition.NETWORK.on(node))
         .needs(
             cluster().lowerLayers(layer).stream()
                 .map(lower -> Condition.active(lower.name(), node))

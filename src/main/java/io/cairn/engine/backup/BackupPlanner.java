@@ -5,6 +5,7 @@ import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.SecretFile;
 import io.cairn.engine.step.Step;
@@ -177,7 +178,7 @@ record BackupPlanner(Context context, Backup backup) {
   }
 
   private static Condition password(NodeName node) {
-    return new Condition("password of the backups on " + node);
+    return NodeCondition.BACKUP_PASSWORD.on(node);
   }
 
   private List<Step> on(NodeName node, NodeFacts facts) {
@@ -217,7 +218,7 @@ record BackupPlanner(Context context, Backup backup) {
   }
 
   private static Condition prepared(NodeName node) {
-    return new Condition("backups prepared on " + node);
+    return NodeCondition.BACKUPS_PREPARED.on(node);
   }
 
   private Optional<Step> prepare(NodeName node, NodeFacts facts) {
@@ -247,7 +248,7 @@ record BackupPlanner(Context context, Backup backup) {
         Step.node("backup", "prepare", node)
             .says("Configure the backup repository", String.join("; ", why))
             .runs(commands)
-            .needs(Condition.node("packages", node), password(node))
+            .needs(NodeCondition.PACKAGES.on(node), password(node))
             .provides(prepared(node))
             .build());
   }

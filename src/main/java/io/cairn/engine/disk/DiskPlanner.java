@@ -7,6 +7,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
@@ -71,7 +72,7 @@ record DiskPlanner(DiskView view, Context context) {
         .filter(each -> new PartitionGrowth(view, context).target(each).isPresent())
         .forEach(each -> step.needs(Condition.grown(each.name(), view.node())));
     return step.check(commands.isMade(layer))
-        .needs(Condition.node("packages", view.node()))
+        .needs(NodeCondition.PACKAGES.on(view.node()))
         .provides(Condition.ready(layer.name(), view.node()))
         .build();
   }

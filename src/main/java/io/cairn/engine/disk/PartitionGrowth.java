@@ -7,6 +7,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.fact.BlockDevices.Device;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
@@ -106,7 +107,7 @@ record PartitionGrowth(DiskView view, Context context) {
         .runs(context.beforeItGrows(layer, view.node()))
         .runs(grow(layer, size), Command.SETTLE)
         .check(commands.isAlone(layer, start, size, end))
-        .needs(Condition.node("packages", view.node()))
+        .needs(NodeCondition.PACKAGES.on(view.node()))
         .needs(context.abovePrepared(layer, view.node()))
         .provides(Condition.grown(layer.name(), view.node()))
         .build();

@@ -3,6 +3,7 @@ package io.cairn.engine.disk;
 import io.cairn.engine.Context;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
@@ -50,7 +51,7 @@ record SharedDiskPlanner(DiskView view, PartitionTable table, Context context) {
                 : "the partition does not exist")
         .runs(commands().append(layer))
         .check(new DiskCommands(view.path()).isMade(layer))
-        .needs(Condition.node("packages", view.node()))
+        .needs(NodeCondition.PACKAGES.on(view.node()))
         .provides(Condition.ready(layer.name(), view.node()));
   }
 

@@ -7,6 +7,7 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
@@ -41,11 +42,11 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
   }
 
   private Condition configured() {
-    return new Condition(server.name() + " configured on " + node);
+    return Condition.serverConfigured(server.name(), node);
   }
 
   private Condition secretsCopied() {
-    return new Condition(server.name() + " has its secrets on " + node);
+    return Condition.serverHasSecrets(server.name(), node);
   }
 
   /** Debian starts a server when its package is installed. */
@@ -77,7 +78,7 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
                 changed.isEmpty() ? "it starts independently of its data" : why)
             .effect(changes.isEmpty() ? Effect.SAFE : Effect.DISRUPTIVE)
             .mark(isNew ? PlanSymbol.CREATE : PlanSymbol.CHANGE)
-            .needs(Condition.node("packages", node))
+            .needs(NodeCondition.PACKAGES.on(node))
             .provides(configured());
     if (isNew) {
       step.guard(
@@ -170,7 +171,7 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
         .runs(stopUnlessOurs(), systemctl(action))
         .check(Guard.that(server.words() + " answers", server.protocol().check()))
         .needs(
-            Condition.node("network", node),
+            NodeCondition.NETWORK.on(node),
             configured(),
             secretsCopied(),
             FormerServers.removed(node))

@@ -3,6 +3,7 @@ package io.cairn.engine.export;
 import io.cairn.engine.Context;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
@@ -25,7 +26,7 @@ final class FormerServers {
 
   /** A new server may need the volume, or the port, of a former one. */
   static Condition removed(NodeName node) {
-    return new Condition("former export servers gone from " + node);
+    return NodeCondition.OBSOLETE_EXPORT_SERVERS_GONE.on(node);
   }
 
   static List<Step> steps(NodeName node, Context context) {

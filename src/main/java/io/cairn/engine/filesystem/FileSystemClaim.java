@@ -3,6 +3,7 @@ package io.cairn.engine.filesystem;
 import io.cairn.engine.fact.DeviceNames;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
@@ -37,17 +38,15 @@ record FileSystemClaim(Layer.FileSystem layer, NodeName node, Cluster cluster) {
 
   /** The conditions that the mount unit is written; none where the label is proof enough. */
   Condition[] written() {
-    return conditions(" claimed on ");
+    return conditions(LayerCondition.CLAIMED);
   }
 
   /** The conditions that the mount unit may be removed; none where the label is proof enough. */
   Condition[] released() {
-    return conditions(" wiped on ");
+    return conditions(LayerCondition.WIPED);
   }
 
-  private Condition[] conditions(String state) {
-    return isNeeded()
-        ? new Condition[] {new Condition(layer.name() + state + node)}
-        : new Condition[0];
+  private Condition[] conditions(LayerCondition state) {
+    return isNeeded() ? new Condition[] {state.of(layer.name(), node)} : new Condition[0];
   }
 }

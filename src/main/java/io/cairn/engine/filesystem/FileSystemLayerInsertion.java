@@ -8,6 +8,7 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.CreateIfMissing;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.DevicePath;
@@ -198,7 +199,7 @@ record FileSystemLayerInsertion(
         .guard(unless.easedGuard(free))
         .runs(unless.easedCommand(free, resize(guards, usableSize)))
         .check(FileSystemExtent.isWithin(layer, device(), usableSize))
-        .needs(Condition.node("packages", node))
+        .needs(NodeCondition.PACKAGES.on(node))
         .needs(Condition.active(still.below().name(), node))
         .needs(Condition.readyToPutIn(upper().name(), node))
         .needs(Condition.stopped(layer.name(), node))

@@ -8,6 +8,7 @@ import io.cairn.engine.step.CreationMarker;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
@@ -142,7 +143,7 @@ final class FileSystemPlanner {
             .says("Prepare the mount of " + layer.mount(), String.join("; ", why))
             .mark(mounted().isPresent() ? PlanSymbol.CHANGE : PlanSymbol.CREATE)
             .runs(commands)
-            .needs(Condition.node("packages", node))
+            .needs(NodeCondition.PACKAGES.on(node))
             .provides(new FileSystemClaim(layer, node, context.cluster()).written())
             .provides(Condition.ready(layer.name(), node));
     if (needsPoint) {
@@ -267,7 +268,7 @@ final class FileSystemPlanner {
   /** The conditions for reading or writing the device. */
   static Set<Condition> needed(Layer.FileSystem layer, NodeName node, Context context) {
     Set<Condition> needed = new HashSet<>(context.belowReady(layer, node));
-    needed.add(Condition.node("packages", node));
+    needed.add(NodeCondition.PACKAGES.on(node));
     context.cluster().lowerLayers(layer).stream()
         .map(lower -> Condition.active(lower.name(), node))
         .forEach(needed::add);

@@ -6,6 +6,7 @@ import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
@@ -297,6 +298,6 @@ record FileSystemShrinking(
 
   /** The mount unit on that node is no longer blocked. */
   static Condition released(Layer.FileSystem layer, NodeName node) {
-    return new Condition(layer.name() + " released on " + node);
+    return LayerCondition.RELEASED.of(layer.name(), node);
   }
 }

@@ -3,8 +3,8 @@ package io.cairn.engine.filesystem;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
@@ -114,7 +114,7 @@ record FstrimTimer(NodeName node, Cluster cluster) {
                 Command.put(service),
                 UnitCommands.renew(SERVICE, TIMER),
                 Command.exec("systemctl", "restart", "--", TIMER))
-            .needs(Condition.node("packages", node))
+            .needs(NodeCondition.PACKAGES.on(node))
             .build());
   }
 

@@ -6,6 +6,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.TableWatch;
@@ -134,7 +135,7 @@ record FirewallPlanner(NodeName node, Context context) {
                     .withShell("rules", Ruleset.RULES)
                     .withShell("candidate", Ruleset.TRIED)
                     .text()))
-        .needs(Condition.node("packages", node))
+        .needs(NodeCondition.PACKAGES.on(node))
         .provides(tried())
         .build();
   }
@@ -149,7 +150,7 @@ record FirewallPlanner(NodeName node, Context context) {
   }
 
   private Condition tried() {
-    return Condition.node("unconfirmed firewall", node);
+    return NodeCondition.UNCONFIRMED_FIREWALL.on(node);
   }
 
   private Step confirm() {
@@ -177,7 +178,7 @@ record FirewallPlanner(NodeName node, Context context) {
                 "the table is loaded", FirewallFacts.LIST + " | cmp - " + FirewallFacts.LISTING))
         .needs(tried(), Condition.newConnection(node))
         // so that new services are reachable from the start
-        .provides(Condition.node("network", node))
+        .provides(NodeCondition.NETWORK.on(node))
         .build();
   }
 

@@ -5,6 +5,8 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.LayerCondition;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
@@ -211,13 +213,13 @@ record BrickPlanner(Layer.GlusterVolume layer, Context context, NodeName told, V
                     .withoutFinalNewline()
                     .withShell("volume", layer.volume())
                     .text()))
-        .needs(Condition.node("hosts", node), VolumePlanner.pool(layer))
+        .needs(NodeCondition.HOSTS.on(node), VolumePlanner.pool(layer))
         .provides(joined(node))
         .build();
   }
 
   private Condition joined(NodeName node) {
-    return new Condition(node + " knows " + layer.volume());
+    return LayerCondition.JOINED.of(layer.volume(), node);
   }
 
   /**

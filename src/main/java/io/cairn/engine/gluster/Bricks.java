@@ -3,6 +3,7 @@ package io.cairn.engine.gluster;
 import io.cairn.engine.Context;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.HostNames;
 import io.cairn.graph.Layer;
@@ -140,7 +141,7 @@ record Bricks(Layer.GlusterVolume volume, Cluster cluster) {
   /** Holds once all brick nodes and clients resolve and admit each other. */
   List<Condition> areReachable() {
     return talking().stream()
-        .flatMap(node -> Stream.of(Condition.node("hosts", node), Condition.node("network", node)))
+        .flatMap(node -> Stream.of(NodeCondition.HOSTS.on(node), NodeCondition.NETWORK.on(node)))
         .toList();
   }
 

@@ -12,6 +12,7 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
@@ -163,7 +164,7 @@ record ClientMount(Layer.GlusterMount layer, Context context) {
                   Command.put(file()),
                   UnitCommands.enable(unit(layer)),
                   UnitCommands.renew(unit(layer)))
-              .needs(Condition.node("packages", node))
+              .needs(NodeCondition.PACKAGES.on(node))
               .provides(Condition.ready(layer.name(), node))
               .build());
     }
@@ -216,7 +217,7 @@ record ClientMount(Layer.GlusterMount layer, Context context) {
             Guard.that(
                 "the volume is mounted at " + layer.mount(),
                 "findmnt --types %s --mountpoint %s".formatted(TYPE, Shell.quote(layer.mount()))))
-        .needs(Condition.node("hosts", node), Condition.node("network", node))
+        .needs(NodeCondition.HOSTS.on(node), NodeCondition.NETWORK.on(node))
         .needs(Condition.ready(layer.name(), node))
         .provides(Condition.active(layer.name(), node));
     context

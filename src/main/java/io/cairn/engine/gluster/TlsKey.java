@@ -8,6 +8,7 @@ import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
@@ -69,7 +70,7 @@ record TlsKey(Context context) {
   }
 
   static Condition at(NodeName node) {
-    return new Condition("key of GlusterFS on " + node);
+    return NodeCondition.GLUSTER_KEY.on(node);
   }
 
   private Optional<List<String>> seen(NodeName node) {
@@ -99,7 +100,7 @@ record TlsKey(Context context) {
               .runs(make())
               // a certificate is valid only from its creation time, by the clock of the node that
               // checks it
-              .needs(Condition.node("packages", first), Condition.node("time", first))
+              .needs(NodeCondition.PACKAGES.on(first), NodeCondition.TIME.on(first))
               .provides(at(first))
               .build());
     }
@@ -111,7 +112,7 @@ record TlsKey(Context context) {
             Step.node("gluster", "carry-key", node)
                 .says("Copy the TLS key from " + first, "this node has none, or another one")
                 .carries(first, Command.exec("cat", KEY), write())
-                .needs(at(first), Condition.node("packages", node), Condition.node("time", node))
+                .needs(at(first), NodeCondition.PACKAGES.on(node), NodeCondition.TIME.on(node))
                 .provides(at(node))
                 .build());
       }

@@ -1,10 +1,13 @@
 package io.cairn.engine.gluster;
 
 import io.cairn.engine.Context;
+import io.cairn.engine.step.ClusterCondition;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.LayerCondition;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
@@ -32,19 +35,19 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
   }
 
   static Condition server(NodeName node) {
-    return new Condition("glusterd up on " + node);
+    return NodeCondition.GLUSTERD_UP.on(node);
   }
 
   static Condition pool(Layer.GlusterVolume layer) {
-    return new Condition(layer.volume() + ": its nodes know each other");
+    return ClusterCondition.PEERS_PROBED.of(layer.volume());
   }
 
   static Condition directory(Layer.GlusterVolume layer, NodeName node) {
-    return new Condition(layer.name() + " has its folder on " + node);
+    return LayerCondition.BRICK_DIRECTORY.of(layer.name(), node);
   }
 
   static Condition asDeclared(Layer.GlusterVolume layer) {
-    return new Condition(layer.volume() + " has the declared bricks");
+    return ClusterCondition.BRICKS_AS_DECLARED.of(layer.volume());
   }
 
   List<Step> steps() {
@@ -109,8 +112,8 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
                     "Start GlusterFS",
                     seen.isUp() ? "glusterd does not start at boot" : "glusterd does not run")
                 .runs(Command.exec("systemctl", "enable", "--quiet", "--now", "glusterd.service"))
-                .needs(Condition.node("packages", node), Condition.node("hosts", node))
-                .needs(Condition.node("network", node))
+                .needs(NodeCondition.PACKAGES.on(node), NodeCondition.HOSTS.on(node))
+                .needs(NodeCondition.NETWORK.on(node))
                 .provides(server(node))
                 .build());
   }
@@ -297,7 +300,7 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
       return List.of();
     }
     List<Step> steps = new ArrayList<>();
-    Condition deleted = new Condition(layer.volume() + " is deleted");
+    Condition deleted = ClusterCondition.DELETED.of(layer.volume());
     Step.Builder delete =
         Step.layer(layer.name(), "delete", nodes.getFirst())
             .says("Delete the volume " + layer.volume(), "it is to be destroyed")

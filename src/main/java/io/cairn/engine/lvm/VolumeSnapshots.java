@@ -218,7 +218,7 @@ public record VolumeSnapshots(Layer volume, NodeName node, Context context) {
 
   /** The condition that the snapshot has been taken. */
   public Condition taken(SnapshotName name) {
-    return new Condition("snapshot " + name + " of " + volume.name() + " taken on " + node);
+    return Condition.snapshotTaken(name.toString(), volume.name(), node);
   }
 
   // a scheduled snapshot keeps its schedule's tag, so that the schedule still prunes it

@@ -6,6 +6,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
@@ -81,7 +82,7 @@ record ContainerLifecycle(Layer.Lxc layer, NodeName node, Context context, boole
   private Step.Builder proved(Step.Builder step) {
     step.check(LxcGuards.isRunning(layer))
         .needs(LxcEngine.basis(layer, node, context))
-        .needs(Condition.node("network", node), Condition.ready(layer.name(), node));
+        .needs(NodeCondition.NETWORK.on(node), Condition.ready(layer.name(), node));
     layer.address().ifPresent(a -> step.check(LxcGuards.hasAddress(layer, a.address().toString())));
     return step;
   }

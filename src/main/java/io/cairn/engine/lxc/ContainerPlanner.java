@@ -6,7 +6,9 @@ import io.cairn.engine.readiness.ReadyState;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
@@ -87,7 +89,7 @@ final class ContainerPlanner {
                 .says("Register the container with LXC and systemd", String.join("; ", why))
                 .guard(LxcGuards.isNoOther(place))
                 .runs(commands)
-                .needs(Condition.node("packages", node))
+                .needs(NodeCondition.PACKAGES.on(node))
                 .provides(Condition.ready(layer.name(), node))
                 .build());
   }
@@ -262,6 +264,6 @@ final class ContainerPlanner {
   }
 
   private Condition unpacked() {
-    return new Condition(layer.name() + " unpacked on " + node);
+    return LayerCondition.UNPACKED.of(layer.name(), node);
   }
 }

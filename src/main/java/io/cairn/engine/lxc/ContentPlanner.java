@@ -5,6 +5,7 @@ import io.cairn.engine.readiness.ReadinessProbe;
 import io.cairn.engine.step.AptCommands;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
@@ -28,7 +29,7 @@ record ContentPlanner(Layer.Lxc layer, NodeName node, ContentFacts seen, boolean
 
   /** The container runs, but may lack the software that its {@code ready} check asks. */
   static Condition booted(Layer.Lxc layer, NodeName node) {
-    return new Condition(layer.name() + " booted on " + node);
+    return LayerCondition.BOOTED.of(layer.name(), node);
   }
 
   /** The container is active only after all these steps, so that Pacemaker waits for them. */
@@ -50,7 +51,7 @@ record ContentPlanner(Layer.Lxc layer, NodeName node, ContentFacts seen, boolean
     List<Step> ordered = new ArrayList<>();
     Condition before = booted(layer, node);
     for (Step step : steps) {
-      Condition after = new Condition(step.id() + " done");
+      Condition after = Condition.done(step);
       // a package or a command may restart the daemon that Pacemaker monitors
       ordered.add(
           step.also(

@@ -13,6 +13,7 @@ import io.cairn.engine.readiness.Monitored;
 import io.cairn.engine.readiness.ReadinessProbe;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
@@ -118,8 +119,8 @@ public final class LxcEngine implements Activatable, Workload, Monitored {
             .mark(PlanSymbol.CREATE)
             .runs(
                 files.stream().map(file -> Command.put(SubIdAllocation.block(file, ids))).toList())
-            .needs(Condition.node("packages", node))
-            .provides(Condition.node(IDS, node))
+            .needs(NodeCondition.PACKAGES.on(node))
+            .provides(NodeCondition.CONTAINER_IDS.on(node))
             .build());
   }
 
@@ -187,9 +188,9 @@ public final class LxcEngine implements Activatable, Workload, Monitored {
    */
   static Set<Condition> basis(Layer.Lxc layer, NodeName node, Context context) {
     Set<Condition> basis = new HashSet<>(context.belowReady(layer, node));
-    basis.add(Condition.node("packages", node));
+    basis.add(NodeCondition.PACKAGES.on(node));
     if (isUnprivileged(layer)) {
-      basis.add(Condition.node(IDS, node));
+      basis.add(NodeCondition.CONTAINER_IDS.on(node));
     }
     context
         .cluster()

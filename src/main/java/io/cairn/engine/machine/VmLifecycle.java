@@ -7,6 +7,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
@@ -64,7 +65,7 @@ record VmLifecycle(Layer.Machine layer, NodeName node, Context context) {
                 .toList())
         .check(isRunning())
         .needs(VmPlanner.below(layer, node, context))
-        .needs(Condition.node("network", node), Condition.ready(layer.name(), node))
+        .needs(NodeCondition.NETWORK.on(node), Condition.ready(layer.name(), node))
         .needs(VmPlanner.written(layer, node))
         .provides(Condition.active(layer.name(), node));
   }

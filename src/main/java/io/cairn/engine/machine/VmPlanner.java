@@ -6,7 +6,9 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.CreateIfMissing;
 import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
@@ -137,7 +139,7 @@ record VmPlanner(Layer.Machine layer, NodeName node, Context context, NodeFacts 
                 .mark(seen.id().isPresent() ? PlanSymbol.CHANGE : PlanSymbol.CREATE)
                 .guard(hypervisor().isNoOther())
                 .runs(commands)
-                .needs(Condition.node("packages", node))
+                .needs(NodeCondition.PACKAGES.on(node))
                 .provides(Condition.ready(layer.name(), node))
                 .build());
   }
@@ -221,12 +223,12 @@ record VmPlanner(Layer.Machine layer, NodeName node, Context context, NodeFacts 
     disk.isTheOneMeant().forEach(step::guard);
     return step.check(disk.isWhole())
         .needs(below(layer, node, context))
-        .needs(Condition.node("packages", node), Condition.ready(layer.name(), node))
+        .needs(NodeCondition.PACKAGES.on(node), Condition.ready(layer.name(), node))
         .provides(written(layer, node));
   }
 
   static Condition written(Layer.Machine layer, NodeName node) {
-    return new Condition(layer.name() + " written on " + node);
+    return LayerCondition.WRITTEN.of(layer.name(), node);
   }
 
   /** The conditions that the disk exists, and is active on that node. */

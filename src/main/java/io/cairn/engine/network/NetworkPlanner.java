@@ -5,6 +5,7 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
@@ -46,7 +47,7 @@ final class NetworkPlanner {
    */
   List<Step> plan(List<NodeName> before) {
     List<String> tooSlow = FailedServices.tooSlow(verdict.facts());
-    Condition network = Condition.node("network", node);
+    Condition network = NodeCondition.NETWORK.on(node);
     if (verdict.isChanged()) {
       NodeChange change =
           NodeChange.of(
@@ -120,11 +121,11 @@ final class NetworkPlanner {
       step.guard(unchanged(file.path()));
     }
     if (!before.isEmpty()) {
-      step.needs(Condition.node("network", before.getLast()));
+      step.needs(NodeCondition.NETWORK.on(before.getLast()));
     }
     verdict.namings().forEach(naming -> step.needs(naming.named()));
     return step.runs(commands(change))
-        .needs(Condition.node("packages", node))
+        .needs(NodeCondition.PACKAGES.on(node))
         .provides(changed())
         .build();
   }
@@ -163,7 +164,7 @@ final class NetworkPlanner {
   }
 
   private Condition changed() {
-    return Condition.node("unconfirmed network", node);
+    return NodeCondition.UNCONFIRMED_NETWORK.on(node);
   }
 
   private Guard unchanged(String path) {
@@ -269,7 +270,7 @@ final class NetworkPlanner {
                     + NetworkRollback.SERVICE
                     + ")\" != activating ]"))
         .needs(changed(), Condition.newConnection(node))
-        .provides(Condition.node("network", node))
+        .provides(NodeCondition.NETWORK.on(node))
         .build();
   }
 
@@ -316,7 +317,7 @@ final class NetworkPlanner {
                 "the network is as declared, but is not configured in any file");
     files.forEach(file -> step.guard(unchanged(file.path())));
     return step.runs(files.stream().map(Command::put).toList())
-        .needs(Condition.node("packages", node))
+        .needs(NodeCondition.PACKAGES.on(node))
         .build();
   }
 }

@@ -82,7 +82,7 @@ record NicNaming(NodeName node, DesiredNetwork wanted, String mac) {
 
   /** Provided by the step, if there is one. */
   Condition named() {
-    return Condition.node("NIC " + name(), node);
+    return Condition.nicNamed(name(), node);
   }
 
   /** The step that names the NIC now and at every boot; empty if both are done. */

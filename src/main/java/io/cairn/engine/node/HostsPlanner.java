@@ -3,9 +3,9 @@ package io.cairn.engine.node;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Seen;
 import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
@@ -47,8 +47,8 @@ final class HostsPlanner {
     }
     return List.of(
         step.check(resolves(cluster, node))
-            .needs(Condition.node("packages", node))
-            .provides(Condition.node("hosts", node))
+            .needs(NodeCondition.PACKAGES.on(node))
+            .provides(NodeCondition.HOSTS.on(node))
             .build());
   }
 

@@ -2,8 +2,8 @@ package io.cairn.engine.node;
 
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
@@ -41,7 +41,7 @@ final class Needrestart {
                     "it would restart them after a library is upgraded")
                 .mark(PlanSymbol.CHANGE)
                 .runs(Command.put(file))
-                .provides(Condition.node("packages", node))
+                .provides(NodeCondition.PACKAGES.on(node))
                 .build());
   }
 

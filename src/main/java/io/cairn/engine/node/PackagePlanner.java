@@ -5,10 +5,10 @@ import io.cairn.engine.fact.Distribution;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.AptCommands;
 import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
@@ -62,7 +62,7 @@ final class PackagePlanner {
                 "Install " + String.join(", ", missing),
                 missing.size() == 1 ? "it is not installed" : "they are not installed")
             .runs(commands(missing, facts))
-            .needs(Condition.node("accounts", node))
+            .needs(NodeCondition.ACCOUNTS.on(node))
             .check(installed(missing));
     List<String> later =
         NodeNeeds.servicePackages(cluster, node).stream()
@@ -71,7 +71,7 @@ final class PackagePlanner {
     if (!later.isEmpty()) {
       step.runs(Command.script(AptCommands.downloading(later)));
     }
-    cluster.nodes().keySet().forEach(other -> step.provides(Condition.node("packages", other)));
+    cluster.nodes().keySet().forEach(other -> step.provides(NodeCondition.PACKAGES.on(other)));
     return step;
   }
 
@@ -142,7 +142,7 @@ final class PackagePlanner {
             "Remove a 30 s delay from container startup at boot",
             "lxc.service waits for a bridge that is never created")
         .runs(Command.put(NO_BRIDGE))
-        .provides(Condition.node("packages", node))
+        .provides(NodeCondition.PACKAGES.on(node))
         .build();
   }
 
@@ -154,7 +154,7 @@ final class PackagePlanner {
             "Disable drbd.service at boot",
             "it would bring up and promote resources independently of Cairn's units")
         .runs(Command.exec("systemctl", "disable", "--", "drbd.service"))
-        .provides(Condition.node("packages", node))
+        .provides(NodeCondition.PACKAGES.on(node))
         .build();
   }
 }

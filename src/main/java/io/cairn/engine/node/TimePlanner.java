@@ -8,6 +8,7 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
@@ -63,7 +64,7 @@ final class TimePlanner {
   private static Set<Condition> set(Clocks clocks) {
     return clocks.all().keySet().stream()
         .filter(node -> clocks.adjustment(node).filter(m -> !m.jump().isZero()).isPresent())
-        .map(node -> Condition.node("clock", node))
+        .map(node -> NodeCondition.CLOCK.on(node))
         .collect(Collectors.toUnmodifiableSet());
   }
 
@@ -75,7 +76,7 @@ final class TimePlanner {
         : clocks.all().keySet().stream()
             .filter(
                 other -> clocks.adjustment(other).orElse(null) instanceof Clocks.Adjustment.Renew)
-            .map(other -> Condition.node("time", other))
+            .map(other -> NodeCondition.TIME.on(other))
             .collect(Collectors.toUnmodifiableSet());
   }
 
@@ -134,7 +135,7 @@ final class TimePlanner {
                     ClockRules.seconds(jump.abs()),
                     jump.isNegative() ? "back, which affects all running services" : "forwards"),
             why)
-        .provides(Condition.node("clock", node));
+        .provides(NodeCondition.CLOCK.on(node));
   }
 
   private static Guard notSetSince(long booted) {
@@ -153,7 +154,7 @@ final class TimePlanner {
         .says("Restart " + service, "its measurements of the wrong clock must be discarded")
         .runs(Command.exec("systemctl", "restart", "--", unit))
         .check(Guard.that(service + " is running", "systemctl --quiet is-active " + unit))
-        .provides(Condition.node("time", node));
+        .provides(NodeCondition.TIME.on(node));
   }
 
   private static Step.Builder configure(
@@ -174,8 +175,8 @@ final class TimePlanner {
             // chronyd reads conf.d only when it starts (chrony.conf(5), confdir)
             Command.exec("systemctl", "restart", "--", "chrony.service"))
         .check(hasSources(ChronyConfig.peers(cluster, node)))
-        .needs(Condition.node("packages", node), Condition.node("network", node))
-        .provides(Condition.node("time", node));
+        .needs(NodeCondition.PACKAGES.on(node), NodeCondition.NETWORK.on(node))
+        .provides(NodeCondition.TIME.on(node));
   }
 
   private static Step.Builder start(NodeName node) {
@@ -184,8 +185,8 @@ final class TimePlanner {
         .says("Start chrony", "it is configured, but not running")
         .runs(Command.exec("systemctl", "enable", "--quiet", "--now", "--", "chrony.service"))
         .check(Guard.that("chronyd is running", "systemctl --quiet is-active chrony.service"))
-        .needs(Condition.node("packages", node))
-        .provides(Condition.node("time", node));
+        .needs(NodeCondition.PACKAGES.on(node))
+        .provides(NodeCondition.TIME.on(node));
   }
 
   private static Guard hasSources(List<IpAddress> peers) {

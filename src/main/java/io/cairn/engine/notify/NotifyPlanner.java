@@ -4,9 +4,9 @@ import io.cairn.engine.Engines;
 import io.cairn.engine.NotifyMarker;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
@@ -52,7 +52,7 @@ record NotifyPlanner(Cluster cluster, NodeName node, NodeFacts facts, Engines en
                     UnitCommands.renew(Watcher.UNIT),
                     Command.exec("systemctl", "restart", "--", Watcher.UNIT))
                 .check(polls())
-                .needs(Condition.node("packages", node))
+                .needs(NodeCondition.PACKAGES.on(node))
                 .build());
   }
 

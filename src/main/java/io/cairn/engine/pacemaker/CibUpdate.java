@@ -6,6 +6,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
@@ -78,7 +79,7 @@ record CibUpdate(Context context, Members members, boolean dropsWatchdogTimeout)
                         List.of())),
                 Command.script(telling(obsolete)))
             .check(isSettled())
-            .provides(Condition.node("pacemaker", node));
+            .provides(NodeCondition.PACEMAKER.on(node));
     for (NodeName each : members.nodes()) {
       step.needs(Condition.member(each), FencePeer.isThere(each), asked(each));
     }
@@ -91,7 +92,7 @@ record CibUpdate(Context context, Members members, boolean dropsWatchdogTimeout)
   }
 
   private static Condition asked(NodeName node) {
-    return Condition.node("boards", node);
+    return NodeCondition.BMCS.on(node);
   }
 
   /** Tests each device from the nodes that would use it: a node need not reach its own BMC. */
@@ -107,7 +108,7 @@ record CibUpdate(Context context, Members members, boolean dropsWatchdogTimeout)
             Step.node("pacemaker", "ask-boards", node)
                 .says("Test the fence devices of the other nodes", "failover relies on them")
                 .runs(questions)
-                .needs(Condition.node("packages", node), Condition.member(node))
+                .needs(NodeCondition.PACKAGES.on(node), Condition.member(node))
                 .provides(asked(node))
                 .build());
   }

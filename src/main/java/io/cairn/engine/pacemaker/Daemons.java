@@ -6,6 +6,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
@@ -87,9 +88,9 @@ record Daemons(Members members, NodeName node, NodeFacts facts) {
             .says("Set up Corosync and Pacemaker", String.join("; ", why))
             .runs(commands)
             .needs(
-                Condition.node("packages", node),
-                Condition.node("network", node),
-                Condition.node("hosts", node),
+                NodeCondition.PACKAGES.on(node),
+                NodeCondition.NETWORK.on(node),
+                NodeCondition.HOSTS.on(node),
                 FencePeer.isThere(node))
             .provides(Condition.member(node));
     members
@@ -97,7 +98,7 @@ record Daemons(Members members, NodeName node, NodeFacts facts) {
         .ifPresent(witness -> step.needs(Qdevice.serves(witness), Qdevice.certified(node)));
     if (isOther) {
       step.guard(corosync().fitsTheLinks(node));
-      members.nodes().forEach(each -> step.needs(Condition.node("network", each)));
+      members.nodes().forEach(each -> step.needs(NodeCondition.NETWORK.on(each)));
     }
     if (members.haveWatchdogs() && changesSbd()) {
       step.guard(Sbd.WATCHDOG_IS_FREE);

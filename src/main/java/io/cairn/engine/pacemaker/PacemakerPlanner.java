@@ -7,6 +7,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.SecretFile;
 import io.cairn.engine.step.Step;
@@ -26,7 +27,7 @@ record PacemakerPlanner(Context context, Members members) {
   }
 
   private static Condition key(NodeName node) {
-    return new Condition("key of corosync on " + node);
+    return NodeCondition.COROSYNC_KEY.on(node);
   }
 
   List<Step> steps() {
@@ -69,7 +70,7 @@ record PacemakerPlanner(Context context, Members members) {
           Step.node("pacemaker", "key", first)
               .says("Generate the Corosync authentication key", "there is none")
               .runs(KEY.make())
-              .needs(Condition.node("packages", first))
+              .needs(NodeCondition.PACKAGES.on(first))
               .provides(key(first))
               .build());
     }
@@ -83,7 +84,7 @@ record PacemakerPlanner(Context context, Members members) {
                     "Copy the Corosync authentication key from " + first,
                     "this node has none, or another one")
                 .carries(first, KEY.read(), KEY.write())
-                .needs(key(first), Condition.node("packages", node))
+                .needs(key(first), NodeCondition.PACKAGES.on(node))
                 .provides(key(node))
                 .build());
       }
@@ -114,7 +115,7 @@ record PacemakerPlanner(Context context, Members members) {
             Step.node("pacemaker", "scripts", node)
                 .says("Install the resource agents and DRBD handlers", String.join("; ", why))
                 .runs(commands)
-                .needs(Condition.node("packages", node))
+                .needs(NodeCondition.PACKAGES.on(node))
                 .provides(FencePeer.isThere(node))
                 .build());
   }
@@ -168,7 +169,7 @@ record PacemakerPlanner(Context context, Members members) {
                     Command.script(
                         "mkdir -p \"$(dirname %1$s)\"; : > %1$s; sync %1$s"
                             .formatted(FencePeer.DECIDES)))
-                .needs(Condition.node("pacemaker", members.nodes().getFirst()))
+                .needs(NodeCondition.PACEMAKER.on(members.nodes().getFirst()))
                 .build());
   }
 }

@@ -5,6 +5,7 @@ import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.NodeName;
@@ -59,12 +60,12 @@ record Qdevice(Context context, Members members, NodeName witness) {
 
   /** The node has a certificate that the witness accepts. */
   static Condition certified(NodeName node) {
-    return new Condition("certificate for the witness on " + node);
+    return NodeCondition.WITNESS_CERTIFICATE.on(node);
   }
 
   /** The witness runs. */
   static Condition serves(NodeName witness) {
-    return new Condition("corosync-qnetd up on " + witness);
+    return NodeCondition.COROSYNC_QNETD_UP.on(witness);
   }
 
   /**
@@ -111,7 +112,7 @@ record Qdevice(Context context, Members members, NodeName witness) {
             // Debian's package creates the CA during installation
             Command.script("[ -s %s ] || corosync-qnetd-certutil -i".formatted(CA)),
             Command.exec("systemctl", "enable", "--quiet", "--now", "--", SERVER))
-        .needs(Condition.node("packages", witness), Condition.node("network", witness))
+        .needs(NodeCondition.PACKAGES.on(witness), NodeCondition.NETWORK.on(witness))
         .provides(serves(witness))
         .build();
   }
@@ -119,8 +120,8 @@ record Qdevice(Context context, Members members, NodeName witness) {
   private List<Step> certify(NodeName node) {
     String cluster = Shell.quote(context.cluster().name().text());
     String signed = "/var/lib/cairn/witness/" + node + ".crt";
-    Condition requested = new Condition("certificate request of " + node);
-    Condition issued = new Condition("certificate issued for " + node);
+    Condition requested = NodeCondition.CERTIFICATE_REQUESTED.on(node);
+    Condition issued = NodeCondition.CERTIFICATE_ISSUED.on(node);
     String why = node + " has no certificate of this witness";
     return List.of(
         Step.node("witness", "request", node)
@@ -137,7 +138,7 @@ record Qdevice(Context context, Members members, NodeName witness) {
                     mv "$ca" %1$s/cairn-ca.new
                     corosync-qdevice-net-certutil -r -n %2$s"""
                         .formatted(CLIENT_DB, cluster)))
-            .needs(serves(witness), Condition.node("packages", node))
+            .needs(serves(witness), NodeCondition.PACKAGES.on(node))
             .provides(requested)
             .build(),
         Step.node("witness", "sign-" + node, witness)
@@ -152,7 +153,7 @@ record Qdevice(Context context, Members members, NodeName witness) {
                     corosync-qnetd-certutil -s -c %1$s.request -n %2$s
                     mv %3$s/cluster-%2$s.crt %1$s"""
                         .formatted(signed, cluster, SERVER_DB)))
-            .needs(requested, Condition.node("time", witness))
+            .needs(requested, NodeCondition.TIME.on(witness))
             .provides(issued)
             .build(),
         // corosync-qdevice-net-certutil -M runs this certutil, and then exports the private key for

@@ -8,6 +8,7 @@ import io.cairn.engine.FencePeer;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
@@ -103,7 +104,7 @@ record RollingRestart(Context context, Members members) {
   }
 
   private static Condition stopped(NodeName node) {
-    return new Condition("pacemaker stopped on " + node);
+    return NodeCondition.PACEMAKER_STOPPED.on(node);
   }
 
   private Step stop(NodeName node) {
@@ -121,12 +122,12 @@ record RollingRestart(Context context, Members members) {
     // as late as possible, since there is no failover meanwhile
     members
         .nodes()
-        .forEach(each -> step.needs(Qdevice.certified(each), Condition.node("packages", each)));
+        .forEach(each -> step.needs(Qdevice.certified(each), NodeCondition.PACKAGES.on(each)));
     return step.build();
   }
 
   private static Condition left(NodeName node) {
-    return new Condition("corosync stopped on " + node);
+    return NodeCondition.COROSYNC_STOPPED.on(node);
   }
 
   /** A restarted node that got quorum from this Corosync would reset itself when that stops. */

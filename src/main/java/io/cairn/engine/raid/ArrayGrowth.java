@@ -5,6 +5,7 @@ import io.cairn.engine.fact.BlockDevices.Device;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.unit.Size;
@@ -163,7 +164,7 @@ record ArrayGrowth(RaidView view, Context context) {
         .mark(PlanSymbol.CHANGE)
         .guard(guards.isThatOne(uuid))
         .guard(guards.isWhole())
-        .needs(Condition.node("packages", view.node()))
+        .needs(NodeCondition.PACKAGES.on(view.node()))
         .needs(context.belowGrown(view.layer(), view.node()))
         .needs(context.abovePrepared(view.layer(), view.node()))
         .needs(

@@ -3,8 +3,8 @@ package io.cairn.engine.raid;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
@@ -83,7 +83,7 @@ record DegradedStart(NodeName node, NodeFacts facts) {
                 UnitCommands.enable(SERVICE),
                 UnitCommands.renew(SERVICE),
                 Command.put(SCRIPT))
-            .needs(Condition.node("packages", node))
+            .needs(NodeCondition.PACKAGES.on(node))
             .build());
   }
 

@@ -7,6 +7,8 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.LayerCondition;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
@@ -71,11 +73,11 @@ record MemberReplacement(RaidView view, Context context) {
   }
 
   static Condition rebuilt(Layer.Raid layer, NodeName node) {
-    return new Condition(layer.name() + " rebuilt on " + node);
+    return LayerCondition.REBUILT.of(layer.name(), node);
   }
 
   private Condition added(RaidView.Member member) {
-    return new Condition(member.path() + " added to " + view.layer().name() + " on " + view.node());
+    return Condition.memberAdded(member.path(), view.layer().name(), view.node());
   }
 
   private Step add(MdArray array, RaidView.Member member) {
@@ -108,7 +110,7 @@ record MemberReplacement(RaidView view, Context context) {
     }
     return step.runs(forgetLost(), add(member), Command.SETTLE)
         .check(isIn(member))
-        .needs(Condition.node("packages", view.node()))
+        .needs(NodeCondition.PACKAGES.on(view.node()))
         .needs(context.belowReady(view.layer(), view.node()))
         .provides(added(member))
         .build();

@@ -5,6 +5,8 @@ import io.cairn.engine.step.BlankDevice;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.LayerCondition;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
@@ -59,7 +61,7 @@ record MirrorExtension(RaidView view, Context context, MdArray array, List<RaidV
   }
 
   static Condition copied(Layer.Raid layer, NodeName node) {
-    return new Condition(layer.name() + " has its further copies on " + node);
+    return LayerCondition.MIRROR_EXTENDED.of(layer.name(), node);
   }
 
   Step step() {
@@ -91,7 +93,7 @@ record MirrorExtension(RaidView view, Context context, MdArray array, List<RaidV
         .runs(MemberReplacement.awaitRebuilt(view))
         .check(guards.isWhole())
         .check(guards.isMade())
-        .needs(Condition.node("packages", view.node()))
+        .needs(NodeCondition.PACKAGES.on(view.node()))
         .needs(context.belowReady(view.layer(), view.node()))
         .provides(copied(view.layer(), view.node()))
         .build();

@@ -7,7 +7,9 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.CreationMarker;
 import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.RaidLevel;
@@ -53,7 +55,7 @@ final class RaidPlanner {
   }
 
   private Condition unmade() {
-    return new Condition(view.layer().name() + " unmade on " + view.node());
+    return LayerCondition.UNMADE.of(view.layer().name(), view.node());
   }
 
   /** Removes the remains of an interrupted creation. */
@@ -79,7 +81,7 @@ final class RaidPlanner {
       run.add(BlankDevice.zeroBeginning(member.path()));
     }
     run.add(wiping.end());
-    return step.runs(run).needs(Condition.node("packages", view.node())).provides(unmade()).build();
+    return step.runs(run).needs(NodeCondition.PACKAGES.on(view.node())).provides(unmade()).build();
   }
 
   /** Whether every declared member belongs to the same array. */
@@ -119,7 +121,7 @@ final class RaidPlanner {
         .check(guards.isMade())
         .check(guards.isNamed())
         .needs(context.belowReady(view.layer(), view.node()))
-        .needs(Condition.node("packages", view.node()), unmade())
+        .needs(NodeCondition.PACKAGES.on(view.node()), unmade())
         .provides(Condition.ready(view.layer().name(), view.node()))
         .build();
   }
@@ -161,7 +163,7 @@ final class RaidPlanner {
     }
     return step.runs(run)
         .check(guards.isMade())
-        .needs(Condition.node("packages", view.node()))
+        .needs(NodeCondition.PACKAGES.on(view.node()))
         .provides(Condition.ready(view.layer().name(), view.node()))
         .build();
   }
@@ -200,7 +202,7 @@ final class RaidPlanner {
             .mark(PlanSymbol.CHANGE)
             .guard(guards.isThatOne(uuid))
             .runs(run)
-            .needs(Condition.node("packages", view.node()));
+            .needs(NodeCondition.PACKAGES.on(view.node()));
     if (!hasOwnLine) {
       step.check(guards.isNamed());
     }

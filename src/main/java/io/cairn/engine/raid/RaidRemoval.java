@@ -6,6 +6,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
@@ -70,7 +71,7 @@ final class RaidRemoval {
   }
 
   private Condition wiped() {
-    return new Condition(view.layer().name() + " wiped on " + view.node());
+    return LayerCondition.WIPED.of(view.layer().name(), view.node());
   }
 
   private Set<Condition> above() {

@@ -6,6 +6,8 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.LayerCondition;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
@@ -60,7 +62,7 @@ record Reshape(RaidView view, Context context, MdArray array, List<RaidView.Memb
   }
 
   static Condition reshaped(Layer.Raid layer, NodeName node) {
-    return new Condition(layer.name() + " reshaped on " + node);
+    return LayerCondition.RESHAPED.of(layer.name(), node);
   }
 
   /** The array's size after the reshape alone. */
@@ -82,7 +84,7 @@ record Reshape(RaidView view, Context context, MdArray array, List<RaidView.Memb
     return (array.former().isPresent() ? goOn(array.former().get()) : begin())
         .runs(awaitReshaped())
         .check(isReshaped())
-        .needs(Condition.node("packages", view.node()))
+        .needs(NodeCondition.PACKAGES.on(view.node()))
         .provides(reshaped(view.layer(), view.node()))
         .provides(Condition.grown(view.layer().name(), view.node()))
         .build();

@@ -2,8 +2,8 @@ package io.cairn.engine.service;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
@@ -81,7 +81,7 @@ record Accounts(Layer.Service layer, Map<NodeName, ServiceFacts> seen) {
                 name + " has these ids",
                 "[ \"$(id -u %1$s):$(id -g %1$s)\" = %2$d:%3$d ] || { id %1$s; exit 1; }"
                     .formatted(name, uid, gid)))
-        .provides(Condition.node("accounts", node))
+        .provides(NodeCondition.ACCOUNTS.on(node))
         .build();
   }
 

@@ -3,8 +3,8 @@ package io.cairn.engine.service;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.AptCommands;
 import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
@@ -60,7 +60,7 @@ final class DpkgWrapper {
                 "Let apt upgrade services while the node is a standby",
                 "package scripts fail on an immutable mount point")
             .runs(missing)
-            .needs(Condition.node("packages", node))
+            .needs(NodeCondition.PACKAGES.on(node))
             .build());
   }
 }

@@ -10,7 +10,9 @@ import io.cairn.engine.service.FileChanges.Activation;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
@@ -33,12 +35,12 @@ import java.util.Optional;
 record FilePlanner(Layer.Service layer, NodeName node, Context context) {
   /** The service's files are in place on the node. */
   static Condition written(Layer.Service layer, NodeName node) {
-    return new Condition(layer.name() + " configured on " + node);
+    return LayerCondition.CONFIGURED.of(layer.name(), node);
   }
 
   /** The service runs on the node, and works with these files. */
   private Condition proven(NodeName on) {
-    return new Condition(layer.name() + " works with its files on " + on);
+    return LayerCondition.FILES_VERIFIED.of(layer.name(), on);
   }
 
   List<Step> steps(NodeFacts facts) {
@@ -84,7 +86,7 @@ record FilePlanner(Layer.Service layer, NodeName node, Context context) {
 
   private List<Condition> prerequisites() {
     List<Condition> needs = new ArrayList<>();
-    needs.add(Condition.node("packages", node));
+    needs.add(NodeCondition.PACKAGES.on(node));
     needs.add(ServicePlanner.installed(layer, node));
     needs.add(recorded());
     active().stream()
@@ -104,11 +106,11 @@ record FilePlanner(Layer.Service layer, NodeName node, Context context) {
   }
 
   private Condition uploaded() {
-    return new Condition(layer.name() + " has its secrets on " + node);
+    return LayerCondition.SECRETS_UPLOADED.of(layer.name(), node);
   }
 
   private Condition recorded() {
-    return new Condition(layer.name() + " has its secrets recorded on " + node);
+    return LayerCondition.SECRETS_RECORDED.of(layer.name(), node);
   }
 
   private Optional<Step> recordSecrets(FileFacts seen) {
@@ -125,7 +127,7 @@ record FilePlanner(Layer.Service layer, NodeName node, Context context) {
                 "Keep " + Plural.of(secrets.size(), "secret file") + " out of backups and plans",
                 "the node has no record of the secret")
             .runs(SecretRecord.add(secrets))
-            .needs(Condition.node("packages", node), ServicePlanner.installed(layer, node))
+            .needs(NodeCondition.PACKAGES.on(node), ServicePlanner.installed(layer, node))
             .provides(recorded(), Condition.ready(layer.name(), node))
             .build());
   }

@@ -2,8 +2,8 @@ package io.cairn.engine.service;
 
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
@@ -60,7 +60,7 @@ final class PostgresqlGuard {
                 "the unit of its instances lacks Cairn's current drop-in")
             .runs(files(node, cluster).stream().map(Command::put).toList())
             .runs(Command.exec("systemctl", "daemon-reload"))
-            .needs(Condition.node("packages", node))
+            .needs(NodeCondition.PACKAGES.on(node))
             .build());
   }
 

@@ -10,7 +10,9 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.MemberUnits;
@@ -63,7 +65,7 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
   }
 
   static Condition installed(Layer.Service layer, NodeName node) {
-    return new Condition(layer.name() + " installed on " + node);
+    return LayerCondition.INSTALLED.of(layer.name(), node);
   }
 
   /**
@@ -99,7 +101,7 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
         Step.layer(layer.name(), "install", node)
             .says("Install " + String.join(", ", packages), "the package is not installed")
             .runs(Command.script(script.toString()))
-            .needs(Condition.node("packages", node), Condition.node("accounts", node))
+            .needs(NodeCondition.PACKAGES.on(node), NodeCondition.ACCOUNTS.on(node))
             .needs(context.belowReady(layer, node))
             .provides(installed());
     if (isWanted()) {
@@ -181,7 +183,7 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
                     : "Make " + layer.unit() + " depend on its data",
                 String.join("; ", why))
             .runs(commands)
-            .needs(Condition.node("packages", node), installed())
+            .needs(NodeCondition.PACKAGES.on(node), installed())
             // one of the files may be the unit itself
             .needs(
                 layer.files().stream().noneMatch(ServiceFile::isUnitFile)
@@ -215,7 +217,7 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
         .runs(Command.script(starting()))
         .check(isActive())
         .needs(below())
-        .needs(Condition.node("network", node), installed(), Condition.ready(layer.name(), node))
+        .needs(NodeCondition.NETWORK.on(node), installed(), Condition.ready(layer.name(), node))
         .provides(Condition.active(layer.name(), node))
         .build();
   }

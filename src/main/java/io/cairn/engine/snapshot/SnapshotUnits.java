@@ -6,7 +6,9 @@ import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
@@ -184,7 +186,7 @@ public record SnapshotUnits(
             .says("Schedule snapshots " + inWords(layer), String.join("; ", why))
             .mark(timers.isThere(layer.name()) ? PlanSymbol.CHANGE : PlanSymbol.CREATE)
             .runs(commands)
-            .needs(Condition.node("packages", node));
+            .needs(NodeCondition.PACKAGES.on(node));
     if (runs) {
       step.needs(needs).check(isRunning());
     }
@@ -199,7 +201,7 @@ public record SnapshotUnits(
 
   /** The condition that the node takes no more scheduled snapshots of the layer. */
   public static Condition ended(LayerName layer, NodeName node) {
-    return new Condition("no snapshots of " + layer + " by schedule on " + node);
+    return LayerCondition.SNAPSHOT_SCHEDULE_ENDED.of(layer, node);
   }
 
   /** Removes the units if they exist; existing snapshots are kept. */

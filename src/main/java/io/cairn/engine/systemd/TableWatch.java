@@ -3,9 +3,9 @@ package io.cairn.engine.systemd;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.NodeName;
 import io.cairn.shell.Script;
@@ -92,7 +92,7 @@ public record TableWatch(String name, String rules, String table) {
                 UnitCommands.renew(unit),
                 Command.exec("systemctl", "restart", "--", unit))
             .check(Guard.that("the service runs", "systemctl is-active -- " + unit))
-            .needs(Condition.node("packages", node))
+            .needs(NodeCondition.PACKAGES.on(node))
             .build());
   }
 }

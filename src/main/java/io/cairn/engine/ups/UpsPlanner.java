@@ -3,9 +3,9 @@ package io.cairn.engine.ups;
 import io.cairn.engine.UpsMarker;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
@@ -55,12 +55,12 @@ record UpsPlanner(NutConfig config, NodeFacts facts) {
                 Command.script(
                     "chgrp nut /etc/nut/*.conf"
                         + (config.hasCable() ? " /etc/nut/upsd.users" : "")))
-            .needs(Condition.node("packages", node), Condition.node("network", node));
+            .needs(NodeCondition.PACKAGES.on(node), NodeCondition.NETWORK.on(node));
     if (config.hasCable()) {
       step.runs(Command.exec("systemctl", "restart", "--", "nut-driver-enumerator.service"))
-          .provides(Condition.node("ups", node));
+          .provides(NodeCondition.UPS.on(node));
     } else {
-      step.needs(Condition.node("ups", server), Condition.node("network", server));
+      step.needs(NodeCondition.UPS.on(server), NodeCondition.NETWORK.on(server));
     }
     return Optional.of(step.runs(start()).check(answers()).build());
   }

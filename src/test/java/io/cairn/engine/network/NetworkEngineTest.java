@@ -7,6 +7,7 @@ import io.cairn.engine.Stack.NodeFactsBuilder;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.NodeName;
 import io.cairn.shell.Reply;
@@ -132,7 +133,7 @@ class NetworkEngineTest {
     assertThat(Stack.ids(plan))
         .containsExactly(
             "network/change@n1", "network/confirm@n1", "network/change@n2", "network/confirm@n2");
-    assertThat(plan.get(2).needs()).contains(Condition.node("network", new NodeName("n1")));
+    assertThat(plan.get(2).needs()).contains(NodeCondition.NETWORK.on(new NodeName("n1")));
     assertThat(plan.get(1).needs()).contains(Condition.newConnection(new NodeName("n1")));
   }
 

@@ -12,7 +12,7 @@ import io.cairn.engine.Stack.NodeFactsBuilder;
 import io.cairn.engine.drbd.DrbdEngine;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.lxc.LxcEngine;
-import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.NodeName;
 import io.cairn.shell.Reply;
@@ -326,7 +326,7 @@ class NodeEngineTest {
     assertThat(shown(plan, "time/set@n2")).isEqualTo("SAFE Set the clock 600.0 s forwards");
     assertThat(plan)
         .filteredOn(step -> step.id().startsWith("packages/install@"))
-        .allMatch(step -> step.needs().contains(Condition.node("clock", new NodeName("n2"))));
+        .allMatch(step -> step.needs().contains(NodeCondition.CLOCK.on(new NodeName("n2"))));
   }
 
   @Test
@@ -360,10 +360,10 @@ class NodeEngineTest {
     assertThat(Stack.ids(plan))
         .containsExactly("time/set@n1", "time/restart@n1", "time/restart@n2");
     assertThat(shown(plan, "time/set@n1")).startsWith("DISRUPTIVE Set the clock 3600.0 s back");
-    assertThat(plan.getLast().needs()).containsExactly(Condition.node("clock", new NodeName("n1")));
+    assertThat(plan.getLast().needs()).containsExactly(NodeCondition.CLOCK.on(new NodeName("n1")));
     assertThat(plan.get(1).needs())
         .as("it tells its time again when the other has forgotten the former one")
-        .contains(Condition.node("time", new NodeName("n2")));
+        .contains(NodeCondition.TIME.on(new NodeName("n2")));
   }
 
   @Test

@@ -43,18 +43,18 @@ class RunbookTest {
 
   @Test
   void servesNoNodeBeforeWhatItWaitsFor() {
-    Condition first = new Condition("first");
+    Condition first = Condition.turnDone("step", 1);
     Step one = Step.layer(Erp.layer("r0"), "up", Erp.NODE1).says("up", "").provides(first).build();
     Step between =
         Step.layer(Erp.layer("r0"), "go", Erp.NODE1)
             .says("go", "")
             .needs(first)
-            .provides(new Condition("second"))
+            .provides(Condition.turnDone("step", 2))
             .build();
     Step two =
         Step.layer(Erp.layer("r0"), "up", Erp.NODE2)
             .says("up", "")
-            .needs(new Condition("second"))
+            .needs(Condition.turnDone("step", 2))
             .build();
     assertThat(RunbookSteps.of(Plan.of(List.of(one, between, two))).numbers())
         .containsExactlyInAnyOrderEntriesOf(

@@ -3,9 +3,11 @@ package io.cairn.engine.drbd.plan;
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.state.Metadata;
+import io.cairn.engine.step.ClusterCondition;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Below;
@@ -126,7 +128,7 @@ public record DrbdGrowth(ResourceView view, Context context) {
   }
 
   static Condition settled(LayerName resource) {
-    return new Condition(resource + " equal on both");
+    return ClusterCondition.SETTLED.of(resource);
   }
 
   private Step settle(NodeName primary) {
@@ -141,7 +143,7 @@ public record DrbdGrowth(ResourceView view, Context context) {
   }
 
   private Condition told(NodeName node) {
-    return new Condition(view.name() + " told of its disk on " + node);
+    return LayerCondition.BACKING_SIZE_KNOWN.of(view.name(), node);
   }
 
   /** The device, and the layers above it, grow as soon as the first node resizes. */

@@ -4,6 +4,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.DiskState;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.snapshot.SnapshotName;
+import io.cairn.engine.step.ClusterCondition;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
@@ -21,11 +22,11 @@ import java.util.Set;
 public record DrbdOperations(ResourceView view, Context context) {
 
   private static Condition apart(LayerName resource) {
-    return new Condition(resource + " has noticed the loss");
+    return ClusterCondition.PEER_LOSS_NOTICED.of(resource);
   }
 
   private static Condition rejoined(LayerName resource) {
-    return new Condition(resource + " rejoined");
+    return ClusterCondition.REJOINED.of(resource);
   }
 
   /**

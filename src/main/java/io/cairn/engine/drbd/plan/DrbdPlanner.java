@@ -3,9 +3,12 @@ package io.cairn.engine.drbd.plan;
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.state.ResourceFacts;
+import io.cairn.engine.step.ClusterCondition;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.LayerCondition;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.LayerName;
@@ -38,11 +41,11 @@ public final class DrbdPlanner {
   }
 
   static Condition up(LayerName resource, NodeName node) {
-    return new Condition(resource + " up on " + node);
+    return LayerCondition.UP.of(resource, node);
   }
 
   static Condition connected(LayerName resource) {
-    return new Condition(resource + " connected");
+    return ClusterCondition.CONNECTED.of(resource);
   }
 
   /** The passes, in the order in which their steps will run. */
@@ -173,8 +176,8 @@ public final class DrbdPlanner {
       step.provides(Condition.readyToPutIn(view.name(), view.near().orElseThrow().active()));
     }
     return step.says(intent, why)
-        .needs(Condition.node("packages", node), Condition.node("network", node))
-        .needs(Condition.node("hosts", node), NodeSetup.done(node), NodeSetup.commonReplaced(node))
+        .needs(NodeCondition.PACKAGES.on(node), NodeCondition.NETWORK.on(node))
+        .needs(NodeCondition.HOSTS.on(node), NodeSetup.done(node), NodeSetup.commonReplaced(node))
         .needs(context.belowReady(view.declared(), node))
         .needs(view.ground(node))
         .needs(
@@ -277,7 +280,7 @@ public final class DrbdPlanner {
     }
     NodeName node = view.peerOf(view.active().getFirst());
     List<Condition> up = view.nodes().stream().map(one -> up(view.name(), one)).toList();
-    Condition copied = new Condition(view.name() + " copied");
+    Condition copied = ClusterCondition.COPIED.of(view.name());
     steps.add(
         Step.layer(view.name(), "await-sync", node)
             .says(

@@ -11,6 +11,7 @@ import io.cairn.engine.step.BlankDevice;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
@@ -85,7 +86,7 @@ public final class DrbdRemoval {
   }
 
   static Condition down(LayerName resource, NodeName node) {
-    return new Condition(resource + " down on " + node);
+    return LayerCondition.DOWN.of(resource, node);
   }
 
   private Step down(NodeName node) {
@@ -131,7 +132,7 @@ public final class DrbdRemoval {
         .check(DrbdGuards.isWithoutSignature(disk))
         .check(BlankDevice.isZeroAtItsBeginning(disk))
         .needs(down(view.name(), node))
-        .provides(new Condition(view.name() + " wiped on " + node))
+        .provides(LayerCondition.WIPED.of(view.name(), node))
         .build();
   }
 
@@ -172,7 +173,7 @@ public final class DrbdRemoval {
         .mark(PlanSymbol.DESTROY)
         .guard(view.guards().isDown())
         .runs(commands)
-        .needs(new Condition(view.name() + " wiped on " + node), down(view.name(), node))
+        .needs(LayerCondition.WIPED.of(view.name(), node), down(view.name(), node))
         .provides(Condition.gone(view.name(), node))
         .build();
   }

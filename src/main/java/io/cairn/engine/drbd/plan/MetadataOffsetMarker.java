@@ -8,6 +8,7 @@ import io.cairn.engine.drbd.state.Metadata;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.DevicePath;
@@ -110,7 +111,7 @@ public record MetadataOffsetMarker(ResourceView view, Context context) {
   }
 
   private Condition noted(NodeName node) {
-    return new Condition("end of " + view.name() + " noted on " + node);
+    return LayerCondition.METADATA_OFFSET_NOTED.of(view.name(), node);
   }
 
   private List<NodeName> pair(LayerName lower) {

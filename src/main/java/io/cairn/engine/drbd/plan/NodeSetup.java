@@ -14,6 +14,7 @@ import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
@@ -32,7 +33,7 @@ public record NodeSetup(NodeName node, DrbdFacts facts, Cluster cluster) {
 
   /** The condition that the node is set up. */
   static Condition done(NodeName node) {
-    return Condition.node("drbd", node);
+    return NodeCondition.DRBD.on(node);
   }
 
   /** Whether the node snapshots any replica before a resync. */
@@ -42,7 +43,7 @@ public record NodeSetup(NodeName node, DrbdFacts facts, Cluster cluster) {
   }
 
   static Condition commonReplaced(NodeName node) {
-    return new Condition("common settings of DRBD replaced on " + node);
+    return NodeCondition.DRBD_COMMON_REPLACED.on(node);
   }
 
   /**
@@ -96,7 +97,7 @@ public record NodeSetup(NodeName node, DrbdFacts facts, Cluster cluster) {
                 .says("Load the DRBD module and write its common settings", String.join("; ", why))
                 .guard(DrbdGuards.isEight())
                 .runs(commands)
-                .needs(Condition.node("packages", node))
+                .needs(NodeCondition.PACKAGES.on(node))
                 .provides(done(node))
                 .build());
   }
@@ -105,7 +106,7 @@ public record NodeSetup(NodeName node, DrbdFacts facts, Cluster cluster) {
    * The condition that Pacemaker no longer manages the node, so that its settings may be removed.
    */
   static Condition personDecides(NodeName node) {
-    return new Condition("a person decides on " + node);
+    return NodeCondition.MANUAL_FAILOVER.on(node);
   }
 
   /**

@@ -9,6 +9,7 @@ import io.cairn.engine.drbd.state.Role;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
@@ -34,7 +35,7 @@ public final class PrimaryPlacement {
   }
 
   static Condition synced(LayerName resource, NodeName node) {
-    return new Condition(resource + " up to date on " + node);
+    return LayerCondition.UP_TO_DATE.of(resource, node);
   }
 
   List<Step> steps() {

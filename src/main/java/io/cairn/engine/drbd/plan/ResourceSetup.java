@@ -22,7 +22,9 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.CreateIfMissing;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
@@ -47,15 +49,15 @@ final class ResourceSetup {
   }
 
   static Condition secret(LayerName resource, NodeName node) {
-    return new Condition("secret of " + resource + " on " + node);
+    return LayerCondition.SHARED_SECRET.of(resource, node);
   }
 
   static Condition configured(LayerName resource, NodeName node) {
-    return new Condition(resource + " configured on " + node);
+    return LayerCondition.CONFIGURED.of(resource, node);
   }
 
   static Condition metadata(LayerName resource, NodeName node) {
-    return new Condition("metadata of " + resource + " on " + node);
+    return LayerCondition.METADATA.of(resource, node);
   }
 
   List<Step> steps() {
@@ -104,7 +106,7 @@ final class ResourceSetup {
         .says("Generate the shared secret for peer authentication", "no secret exists yet")
         .runs(DrbdCommands.secret(view.name()).make())
         .check(DrbdGuards.isWritten(DrbdPaths.secret(view.name())))
-        .needs(Condition.node("packages", node))
+        .needs(NodeCondition.PACKAGES.on(node))
         .provides(secret(view.name(), node))
         .build();
   }
@@ -115,7 +117,7 @@ final class ResourceSetup {
         .carries(
             from, DrbdCommands.secret(view.name()).read(), DrbdCommands.secret(view.name()).write())
         .check(DrbdGuards.isWritten(DrbdPaths.secret(view.name())))
-        .needs(secret(view.name(), from), Condition.node("packages", to))
+        .needs(secret(view.name(), from), NodeCondition.PACKAGES.on(to))
         .provides(secret(view.name(), to))
         .build();
   }
@@ -224,7 +226,7 @@ final class ResourceSetup {
             .runs(commands)
             .check(view.guards().isReadAsMeant())
             // drbdadm refuses a file whose address the node does not have
-            .needs(Condition.node("packages", node), Condition.node("network", node))
+            .needs(NodeCondition.PACKAGES.on(node), NodeCondition.NETWORK.on(node))
             .needs(NodeSetup.done(node))
             .needs(
                 context.cluster().nodesOf(view.declared()).stream()

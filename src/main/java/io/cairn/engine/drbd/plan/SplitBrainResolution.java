@@ -4,6 +4,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
@@ -45,7 +46,7 @@ public record SplitBrainResolution(
   }
 
   private Condition disconnected(NodeName node) {
-    return new Condition(view.name() + " disconnected on " + node);
+    return LayerCondition.DISCONNECTED.of(view.name(), node);
   }
 
   private Step.Builder disconnect(NodeName node) {

@@ -9,8 +9,8 @@ import io.cairn.engine.lvm.state.LvmPaths;
 import io.cairn.engine.lvm.state.Vg;
 import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.DevicePath;
@@ -47,7 +47,7 @@ record Autoactivation(VgLayers layers, NodeName node, Context context, LvmFacts 
                             "vgchange", "--setautoactivation", "n", "--", layers.name().text()))
                     .needs(VgPlanner.prepared(layers.name(), node), FilterPlanner.set(node))
                     .needs(VgRepair.repaired(layers.name(), node))
-                    .needs(Condition.node("packages", node))
+                    .needs(NodeCondition.PACKAGES.on(node))
                     .build());
   }
 

@@ -16,6 +16,7 @@ import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cache;
@@ -40,11 +41,11 @@ record CachePlanner(
 
   /** The condition that all caches to be removed have released their extents. */
   static Condition freed(LayerName group, NodeName node) {
-    return new Condition(group + " freed of caches on " + node);
+    return LayerCondition.FREED_OF_CACHES.of(group, node);
   }
 
   private Condition isDetached() {
-    return new Condition(volume.name() + " without its old cache on " + node);
+    return LayerCondition.OLD_CACHE_DETACHED.of(volume.name(), node);
   }
 
   /** The steps that create, change and remove the cache. */

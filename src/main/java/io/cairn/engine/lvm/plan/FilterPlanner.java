@@ -8,6 +8,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.NodeName;
@@ -28,7 +29,7 @@ public record FilterPlanner(
     List<ManagedFile> beside) {
   /** The condition that every group and volume on the node waits for. */
   static Condition set(NodeName node) {
-    return Condition.node("lvm", node);
+    return NodeCondition.LVM.on(node);
   }
 
   static Command renewal(NodeFacts node) {
@@ -38,7 +39,7 @@ public record FilterPlanner(
   }
 
   private Condition reconfigured() {
-    return Condition.node("final view of lvm", node);
+    return NodeCondition.FINAL_LVM_FILTER.on(node);
   }
 
   /** One step, and a second one after a physical volume gets its new name or device. */
@@ -131,7 +132,7 @@ public record FilterPlanner(
             .runs(commands)
             .check(isInForce(view))
             .check(seesNothingTwice())
-            .needs(Condition.node("packages", node)));
+            .needs(NodeCondition.PACKAGES.on(node)));
   }
 
   /** Whether the root file system is backed by a logical volume, directly or not. */

@@ -12,6 +12,7 @@ import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cache;
@@ -150,11 +151,11 @@ public record LostCacheDevice(VgLayers layers, NodeName node, Context context, L
   }
 
   private static Condition detached(Layer.LogicalVolume volume, NodeName node) {
-    return new Condition(volume.name() + " without its lost cache on " + node);
+    return LayerCondition.LOST_CACHE_DETACHED.of(volume.name(), node);
   }
 
   private Condition reduced() {
-    return new Condition(layers.name() + " without its lost device on " + node);
+    return LayerCondition.LOST_DEVICE_REMOVED.of(layers.name(), node);
   }
 
   private Step detach(Layer.LogicalVolume volume) {

@@ -17,6 +17,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.CreateIfMissing;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Below;
@@ -180,7 +181,7 @@ final class LvPlanner {
 
   // both of the volume's steps provide "ready"; this condition orders them
   static Condition created(LayerName volume, NodeName node) {
-    return new Condition(volume + " made on " + node);
+    return LayerCondition.CREATED.of(volume, node);
   }
 
   private Optional<Step> create(Layer.ThinPool pool, ExtentAllocation allocation) {

@@ -16,6 +16,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
@@ -264,7 +265,7 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
   }
 
   private static Condition removed(Layer layer, NodeName node) {
-    return new Condition(layer.name() + " removed on " + node);
+    return LayerCondition.REMOVED.of(layer.name(), node);
   }
 
   private Step remove(NodeName node) {

@@ -9,6 +9,7 @@ import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
@@ -112,7 +113,7 @@ public record PoolUsageTimer(NodeName node, Cluster cluster) {
                 "Record thin pool usage hourly",
                 "'status' uses the records to predict when a pool will be full")
             .runs(commands)
-            .needs(Condition.node("packages", node))
+            .needs(NodeCondition.PACKAGES.on(node))
             .build());
   }
 

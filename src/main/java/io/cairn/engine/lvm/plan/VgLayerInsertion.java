@@ -17,6 +17,8 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.CreateIfMissing;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.LayerCondition;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
@@ -281,7 +283,7 @@ public record VgLayerInsertion(
                 unless.easedCommand(
                     free, List.of(LvmCommands.cutDevice(device(), fitting(usableSize)))))
             .check(guards().isWithin(device(), usableSize))
-            .needs(Condition.node("packages", node))
+            .needs(NodeCondition.PACKAGES.on(node))
             .needs(Condition.active(still.below().name(), node))
             .needs(Condition.readyToPutIn(upper().name(), node))
             .needs(Condition.stopped(layers.name(), node))
@@ -318,6 +320,6 @@ public record VgLayerInsertion(
   }
 
   private Condition released(NodeName on) {
-    return new Condition(layers.name() + " released on " + on);
+    return LayerCondition.RELEASED.of(layers.name(), on);
   }
 }

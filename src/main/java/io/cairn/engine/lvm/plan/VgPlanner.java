@@ -18,7 +18,9 @@ import io.cairn.engine.step.CreateIfMissing;
 import io.cairn.engine.step.DeviceIdentity;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
@@ -155,7 +157,7 @@ public final class VgPlanner {
                         + " not as declared")
             .mark(facts.group(layers.name()).isPresent() ? PlanSymbol.CHANGE : PlanSymbol.CREATE)
             .runs(commands)
-            .needs(Condition.node("packages", node))
+            .needs(NodeCondition.PACKAGES.on(node))
             .needs(scripted())
             .provides(prepared(layers.name(), node))
             .build());
@@ -185,7 +187,7 @@ public final class VgPlanner {
   }
 
   static Condition prepared(LayerName group, NodeName node) {
-    return new Condition(group + " prepared on " + node);
+    return LayerCondition.PREPARED.of(group, node);
   }
 
   /** The files of the group on that node. */
@@ -321,7 +323,7 @@ public final class VgPlanner {
   /** The group's devices exist and are active, and the device filter is set. */
   private static Set<Condition> below(VgLayers layers, NodeName node, Context context) {
     Set<Condition> needed = new HashSet<>(context.belowReady(layers.group(), node));
-    needed.add(Condition.node("packages", node));
+    needed.add(NodeCondition.PACKAGES.on(node));
     needed.add(FilterPlanner.set(node));
     context.cluster().lowerLayers(layers.group()).stream()
         .map(lower -> Condition.active(lower.name(), node))

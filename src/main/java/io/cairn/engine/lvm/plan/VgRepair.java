@@ -14,6 +14,8 @@ import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.LayerCondition;
+import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.DevicePath;
@@ -33,7 +35,7 @@ record VgRepair(VgLayers layers, NodeName node, Context context, LvmFacts facts)
 
   /** The condition that all other steps of the group wait for. */
   static Condition repaired(LayerName group, NodeName node) {
-    return new Condition(group + " mended on " + node);
+    return LayerCondition.REPAIRED.of(group, node);
   }
 
   List<Step> steps() {
@@ -67,7 +69,7 @@ record VgRepair(VgLayers layers, NodeName node, Context context, LvmFacts facts)
         .flatMap(volume -> new CacheRepair(volume, layers, node, context, facts).step().stream())
         .map(
             step ->
-                step.needs(Condition.node("packages", node), FilterPlanner.set(node), evened())
+                step.needs(NodeCondition.PACKAGES.on(node), FilterPlanner.set(node), evened())
                     .provides(repaired(layers.name(), node))
                     .build())
         .toList();
@@ -81,7 +83,7 @@ record VgRepair(VgLayers layers, NodeName node, Context context, LvmFacts facts)
     return Step.layer(layers.name(), verb, node)
         .says(intent, why)
         .mark(PlanSymbol.CHANGE)
-        .needs(Condition.node("packages", node), FilterPlanner.set(node));
+        .needs(NodeCondition.PACKAGES.on(node), FilterPlanner.set(node));
   }
 
   private Condition evened() {
@@ -90,7 +92,7 @@ record VgRepair(VgLayers layers, NodeName node, Context context, LvmFacts facts)
 
   /** The group's metadata is consistent on all its devices. */
   static Condition evened(LayerName group, NodeName node) {
-    return new Condition(group + " evened on " + node);
+    return LayerCondition.EVENED.of(group, node);
   }
 
   /** The newest metadata is the committed one; LVM itself rewrites it to all devices. */

@@ -13,6 +13,7 @@ import io.cairn.engine.drbd.Nodes;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DevicePath;
@@ -244,7 +245,8 @@ class ThirdCopyGrowthTest {
     assertThat(step(context, "r0/note-end@near2").provides())
         .contains(Condition.preparedForGrowth(lower, near2));
     assertThat(step(context, "r0/note-end@near2").needs())
-        .contains(new Condition("end of r0 noted on near1"));
+        .contains(
+            LayerCondition.METADATA_OFFSET_NOTED.of(new LayerName("r0"), new NodeName("near1")));
     assertThat(step(context, "r0-lower/resize@near2").needs())
         .contains(
             Condition.preparedForGrowth(lower, near1), Condition.preparedForGrowth(lower, near2));
@@ -260,7 +262,7 @@ class ThirdCopyGrowthTest {
     assertThat(step(context, "r0-lower/follow@near2").provides()).contains(grown);
     assertThat(step(context, "r0/resize@near1").needs()).contains(grown);
     assertThat(step(context, "r0/forget-end@near2").needs())
-        .contains(new Condition("r0 told of its disk on near1"));
+        .contains(LayerCondition.BACKING_SIZE_KNOWN.of(new LayerName("r0"), new NodeName("near1")));
   }
 
   @Test
@@ -350,6 +352,6 @@ class ThirdCopyGrowthTest {
     assertThat(Stack.ids(steps(context)))
         .contains("r0/resize@near1", "r0/resize@far", "r0/follow@near1", "r0/note-end@near1");
     assertThat(step(context, "r0/resize@far").needs())
-        .contains(new Condition("r0 told of its disk on near1"));
+        .contains(LayerCondition.BACKING_SIZE_KNOWN.of(new LayerName("r0"), new NodeName("near1")));
   }
 }

@@ -11,6 +11,7 @@ import io.cairn.engine.lvm.command.CacheCommands;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.LayerName;
@@ -112,7 +113,8 @@ class CacheChangeTest {
         .startsWith("the file declares 512 extents (2 GiB) instead of 1024 extents (4 GiB); ");
     assertThat(steps.get(1).needs())
         .contains(
-            new Condition("cachedlv without its old cache on n1"), CachePlanner.freed(VG1, N1));
+            LayerCondition.OLD_CACHE_DETACHED.of(new LayerName("cachedlv"), N1),
+            CachePlanner.freed(VG1, N1));
     assertThat(steps.getFirst().provides()).contains(CachePlanner.freed(VG1, N1));
     assertThat(steps.getFirst().needs()).doesNotContain(CachePlanner.freed(VG1, N1));
   }
