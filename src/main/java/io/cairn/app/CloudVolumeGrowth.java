@@ -70,7 +70,7 @@ record CloudVolumeGrowth(Invocation invocation, ClusterFile file, List<Disk> dis
     if (made.isEmpty() || machine.isEmpty()) {
       return List.of();
     }
-    Set<Below.Ground> grounds =
+    Set<Below.Backing> backings =
         cluster.downFrom(layer).stream()
             .filter(cluster.bottomUpOn(node.name())::contains)
             .flatMap(lower -> cluster.allBelow(lower, node.name()).stream())
@@ -79,7 +79,7 @@ record CloudVolumeGrowth(Invocation invocation, ClusterFile file, List<Disk> dis
         .filter(
             disk ->
                 Optional.ofNullable(made.get().disks().get(disk.getKey()))
-                    .filter(path -> grounds.contains(new Below.OnDisk(path)))
+                    .filter(path -> backings.contains(new Below.OnDisk(path)))
                     .isPresent())
         .map(disk -> new Disk(node.name(), disk.getKey(), disk.getValue().size()))
         .toList();

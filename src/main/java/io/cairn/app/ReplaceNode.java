@@ -93,9 +93,9 @@ public record ReplaceNode(Invocation invocation, String node, boolean isDryRun) 
       Context context = session.survey();
       Plan plan =
           switch (NodeReplacement.lostDevice(context, session.layer(group), named)) {
-            case NodeReplacement.Outlook.Impossible(var why, var correction) ->
+            case NodeReplacement.Prediction.Impossible(var why, var correction) ->
                 throw UserException.refused(why, correction);
-            case NodeReplacement.Outlook.Possible(var steps) -> steps;
+            case NodeReplacement.Prediction.Possible(var steps) -> steps;
           };
       session.show(plan);
       if (isDryRun) {

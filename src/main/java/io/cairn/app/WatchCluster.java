@@ -120,9 +120,9 @@ public final class WatchCluster implements AutoCloseable {
                   "%1$s has errors; 'cairn check %1$s' lists them.".formatted(source.path()));
           return;
         }
-        Nodes former = nodes;
+        Nodes previous = nodes;
         nodes = open(file);
-        former.close();
+        previous.close();
         digest = current.digest();
       }
       fileProblem = Optional.empty();

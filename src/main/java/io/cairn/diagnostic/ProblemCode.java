@@ -36,7 +36,7 @@ public enum ProblemCode implements MessageCode {
 
   UNRESOLVED("FILE-20", MEANING, "Undefined name"),
   CYCLE("FILE-21", MEANING, "Circular layer dependency"),
-  WRONG_GROUND("FILE-22", MEANING, "Incompatible layer below"),
+  WRONG_BACKING("FILE-22", MEANING, "Incompatible layer below"),
   DISK_TWICE("FILE-23", MEANING, "Two layers on one disk"),
   LAYER_TWICE("FILE-24", MEANING, "Two layers over one device"),
   WRONG_NODES("FILE-25", MEANING, "The nodes do not match those of the layer below"),
@@ -73,7 +73,7 @@ public enum ProblemCode implements MessageCode {
   LINK_NAME("FILE-132", MEANING, "Interface name does not suit a bond or VLAN"),
   VLAN_MTU("FILE-133", MEANING, "MTU conflicts with that of a VLAN on the same NIC"),
 
-  EXPORT_GROUND("FILE-150", MEANING, "An export needs replicated storage and one floating IP"),
+  EXPORT_BACKING("FILE-150", MEANING, "An export needs replicated storage and one floating IP"),
   EXPORT_SERVER("FILE-151", MEANING, "Exports cannot share the node's server"),
   EXPORT_TWICE("FILE-152", MEANING, "Two exports with the same identity"),
   EXPORT_CLIENT("FILE-153", MEANING, "Client is neither a host nor a network"),

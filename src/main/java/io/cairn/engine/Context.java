@@ -125,12 +125,12 @@ public final class Context {
 
   /** All backing devices of the layer on that node, in the order of the file. */
   public List<DevicePath> devicesBelow(Layer layer, NodeName node) {
-    return cluster.allBelow(layer, node).stream().map(ground -> device(ground, node)).toList();
+    return cluster.allBelow(layer, node).stream().map(backing -> device(backing, node)).toList();
   }
 
   /** The block device of that backing on that node. */
-  public DevicePath device(Below.Ground ground, NodeName node) {
-    return switch (ground) {
+  public DevicePath device(Below.Backing backing, NodeName node) {
+    return switch (backing) {
       case Below.OnDisk(var path) -> path;
       case Below.OnLayer(var name) -> device(cluster.layer(name), node);
     };
@@ -161,8 +161,8 @@ public final class Context {
   }
 
   /** The current or planned size of the backing on that node; empty if not known yet. */
-  public Optional<Size> size(Below.Ground ground, NodeName node) {
-    return switch (ground) {
+  public Optional<Size> size(Below.Backing backing, NodeName node) {
+    return switch (backing) {
       case Below.OnDisk(var path) ->
           facts(node).flatMap(facts -> facts.blocks().at(path)).map(BlockDevices.Device::size);
       case Below.OnLayer(var name) ->
@@ -173,9 +173,9 @@ public final class Context {
   }
 
   /** The size of the backing on that node once all declared sizes are applied. */
-  public Optional<Size> sizeGrown(Below.Ground ground, NodeName node) {
-    return switch (ground) {
-      case Below.OnDisk _ -> size(ground, node);
+  public Optional<Size> sizeGrown(Below.Backing backing, NodeName node) {
+    return switch (backing) {
+      case Below.OnDisk _ -> size(backing, node);
       case Below.OnLayer(var name) ->
           derived
               .of(SizeGrown.class, new Place(name, node), () -> new SizeGrown(grown(name, node)))
@@ -192,9 +192,9 @@ public final class Context {
   }
 
   /** The planned size of the backing on that node, if that is less than its current size. */
-  public Optional<Size> sizeShrunk(Below.Ground ground, NodeName node) {
-    return size(ground, node)
-        .flatMap(now -> sizeGrown(ground, node).filter(then -> then.compareTo(now) < 0));
+  public Optional<Size> sizeShrunk(Below.Backing backing, NodeName node) {
+    return size(backing, node)
+        .flatMap(now -> sizeGrown(backing, node).filter(then -> then.compareTo(now) < 0));
   }
 
   /** The layer's current backing on that node, while its declared backing is not inserted yet. */
@@ -226,8 +226,8 @@ public final class Context {
     return cluster.nodesOf(layer).contains(node)
         && cluster.allBelow(layer, node).stream()
             .anyMatch(
-                ground ->
-                    ground instanceof Below.OnLayer(var name)
+                backing ->
+                    backing instanceof Below.OnLayer(var name)
                         && engines
                             .of(cluster.layer(name), BlockProvider.class)
                             .map(engine -> engine.isRenamed(cluster.layer(name), node, this))
@@ -240,8 +240,8 @@ public final class Context {
   }
 
   /** A guard that the backing, once created on that node, reads as zeros. */
-  public Optional<Guard> readsAsZeros(Below.Ground ground, NodeName node) {
-    return switch (ground) {
+  public Optional<Guard> readsAsZeros(Below.Backing backing, NodeName node) {
+    return switch (backing) {
       case Below.OnDisk _ -> Optional.empty();
       case Below.OnLayer(var name) ->
           engines
@@ -336,8 +336,8 @@ public final class Context {
   private boolean isLowerActive(Layer layer, NodeName node) {
     return cluster.allBelow(layer, node).stream()
         .allMatch(
-            ground ->
-                !(ground instanceof Below.OnLayer(var lower))
+            backing ->
+                !(backing instanceof Below.OnLayer(var lower))
                     || activeOn(cluster.layer(lower)).contains(node));
   }
 
@@ -347,8 +347,8 @@ public final class Context {
    */
   public Set<Condition> belowReady(Layer layer, NodeName node) {
     Set<Condition> ready = new HashSet<>();
-    for (Below.Ground ground : cluster.allBelow(layer, node)) {
-      if (ground instanceof Below.OnLayer(var lower)) {
+    for (Below.Backing backing : cluster.allBelow(layer, node)) {
+      if (backing instanceof Below.OnLayer(var lower)) {
         ready.add(Condition.ready(lower, node));
       }
     }

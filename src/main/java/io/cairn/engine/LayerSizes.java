@@ -15,7 +15,7 @@ public record LayerSizes(Cluster cluster, NodeName node, KnownSizes sizes) {
   /** The layer's backing on that node. */
   public String below(Layer layer) {
     return cluster.allBelow(layer, node).stream()
-        .map(Below.Ground::text)
+        .map(Below.Backing::text)
         .collect(Collectors.joining(", "));
   }
 

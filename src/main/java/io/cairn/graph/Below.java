@@ -10,22 +10,22 @@ public sealed interface Below {
   /** The value for one node. */
   sealed interface Local extends Below {
     /** Each layer or disk, in file order. */
-    List<Ground> grounds();
+    List<Backing> backings();
   }
 
   /** A single layer or disk. */
-  sealed interface Ground extends Local {
+  sealed interface Backing extends Local {
     /** The name of the layer, or the path of the disk. */
     String text();
 
     @Override
-    default List<Ground> grounds() {
+    default List<Backing> backings() {
       return List.of(this);
     }
   }
 
   /** Another layer of the file. */
-  record OnLayer(LayerName name) implements Ground {
+  record OnLayer(LayerName name) implements Backing {
     @Override
     public String text() {
       return name.text();
@@ -33,7 +33,7 @@ public sealed interface Below {
   }
 
   /** A disk of the node, or any other block device that Cairn did not create. */
-  record OnDisk(DevicePath path) implements Ground {
+  record OnDisk(DevicePath path) implements Backing {
     @Override
     public String text() {
       return path.text();
@@ -41,12 +41,12 @@ public sealed interface Below {
   }
 
   /** Several devices together, such as the members of an array. */
-  record Several(List<Ground> grounds) implements Local {
+  record Several(List<Backing> backings) implements Local {
     /** Copies the list, and rejects an empty list and duplicates. */
     public Several {
-      grounds = List.copyOf(grounds);
-      if (grounds.isEmpty() || grounds.stream().distinct().count() < grounds.size()) {
-        throw new IllegalArgumentException("a per-node 'over' needs different values: " + grounds);
+      backings = List.copyOf(backings);
+      if (backings.isEmpty() || backings.stream().distinct().count() < backings.size()) {
+        throw new IllegalArgumentException("a per-node 'over' needs different values: " + backings);
       }
     }
   }
@@ -54,7 +54,7 @@ public sealed interface Below {
   /** No {@code over}: an existing volume group or array, or a service without storage. */
   record Undeclared() implements Local {
     @Override
-    public List<Ground> grounds() {
+    public List<Backing> backings() {
       return List.of();
     }
   }
@@ -67,19 +67,20 @@ public sealed interface Below {
   }
 
   /** Every distinct layer or disk, regardless of node. */
-  default List<Ground> parts() {
+  default List<Backing> parts() {
     return switch (this) {
-      case Local local -> local.grounds();
+      case Local local -> local.backings();
       case PerNode(var byNode) ->
-          byNode.values().stream().flatMap(local -> local.grounds().stream()).distinct().toList();
+          byNode.values().stream().flatMap(local -> local.backings().stream()).distinct().toList();
     };
   }
 
   /** The layers and disks for that node; empty if there is no entry for it. */
-  default List<Ground> on(NodeName node) {
+  default List<Backing> on(NodeName node) {
     return switch (this) {
-      case Local local -> local.grounds();
-      case PerNode(var byNode) -> byNode.containsKey(node) ? byNode.get(node).grounds() : List.of();
+      case Local local -> local.backings();
+      case PerNode(var byNode) ->
+          byNode.containsKey(node) ? byNode.get(node).backings() : List.of();
     };
   }
 }

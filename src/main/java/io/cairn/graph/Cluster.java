@@ -268,22 +268,22 @@ public final class Cluster {
   }
 
   /** The single layer or disk below the layer on that node, for a type that takes only one. */
-  public Below.Ground below(Layer layer, NodeName node) {
-    List<Below.Ground> grounds = allBelow(layer, node);
-    if (grounds.size() != 1) {
+  public Below.Backing below(Layer layer, NodeName node) {
+    List<Below.Backing> backings = allBelow(layer, node);
+    if (backings.size() != 1) {
       throw new IllegalArgumentException(
           "This is a bug in Cairn: " + layer.name() + " is over several devices on " + node);
     }
-    return grounds.getFirst();
+    return backings.getFirst();
   }
 
   /** The layers and disks directly below the layer on that node, in file order. */
-  public List<Below.Ground> allBelow(Layer layer, NodeName node) {
-    List<Below.Ground> grounds = layer.over().on(node);
-    if (grounds.isEmpty() && !(layer.over() instanceof Below.Undeclared)) {
+  public List<Below.Backing> allBelow(Layer layer, NodeName node) {
+    List<Below.Backing> backings = layer.over().on(node);
+    if (backings.isEmpty() && !(layer.over() instanceof Below.Undeclared)) {
       throw new NoSuchElementException(layer.name() + " is over nothing on " + node);
     }
-    return grounds;
+    return backings;
   }
 
   /** The layers directly over this one, in file order. Rules ask {@link Neighbors}. */
@@ -475,7 +475,7 @@ public final class Cluster {
   private static void requireResolved(
       Layer layer, Map<LayerName, Layer> layers, Map<NodeName, Node> nodes) {
     for (Below named : named(layer)) {
-      for (Below.Ground part : named.parts()) {
+      for (Below.Backing part : named.parts()) {
         if (part instanceof Below.OnLayer(var lower) && !layers.containsKey(lower)) {
           throw new IllegalArgumentException(layer.name() + " is over unknown " + lower);
         }

@@ -20,7 +20,7 @@ import java.util.function.Function;
 public final class KnownSizes {
   private final Cluster cluster;
   private final NodeName node;
-  private final Function<Below.Ground, Optional<Size>> measured;
+  private final Function<Below.Backing, Optional<Size>> measured;
   private final Map<LayerName, Size> sizes = new HashMap<>();
   private final SequencedMap<LayerName, VgLayout> divisions = new TreeMap<>();
 
@@ -30,7 +30,7 @@ public final class KnownSizes {
    * @param measured the measured device sizes; the others are computed
    */
   public KnownSizes(
-      Cluster cluster, NodeName node, Function<Below.Ground, Optional<Size>> measured) {
+      Cluster cluster, NodeName node, Function<Below.Backing, Optional<Size>> measured) {
     this.cluster = cluster;
     this.node = node;
     this.measured = measured;
@@ -53,9 +53,9 @@ public final class KnownSizes {
   }
 
   /** The size of a layer or disk below. */
-  public Optional<Size> of(Below.Ground ground) {
-    return switch (ground) {
-      case Below.OnDisk _ -> measured.apply(ground);
+  public Optional<Size> of(Below.Backing backing) {
+    return switch (backing) {
+      case Below.OnDisk _ -> measured.apply(backing);
       case Below.OnLayer(var name) -> of(name);
     };
   }
@@ -88,10 +88,10 @@ public final class KnownSizes {
   }
 
   private Optional<List<Size>> all(Layer layer) {
-    List<Below.Ground> grounds = cluster.allBelow(layer, node);
+    List<Below.Backing> backings = cluster.allBelow(layer, node);
     List<Size> found = new ArrayList<>();
-    grounds.forEach(ground -> of(ground).ifPresent(found::add));
-    return found.size() < grounds.size()
+    backings.forEach(backing -> of(backing).ifPresent(found::add));
+    return found.size() < backings.size()
         ? Optional.empty()
         : Optional.of(Collections.unmodifiableList(found));
   }

@@ -44,7 +44,7 @@ public final class Neighbors {
   }
 
   /** The layer that provides the device's space on that node; empty if a disk does. */
-  public Optional<Layer> provider(Below.Ground device, NodeName node) {
+  public Optional<Layer> provider(Below.Backing device, NodeName node) {
     return switch (device) {
       case Below.OnDisk _ -> Optional.empty();
       case Below.OnLayer(var name) -> {

@@ -60,7 +60,7 @@ record Stacking(
   /** The layers directly below, each once. */
   static List<LayerName> lower(Layer layer) {
     List<LayerName> lower = new ArrayList<>();
-    for (Below.Ground part : layer.over().parts()) {
+    for (Below.Backing part : layer.over().parts()) {
       if (part instanceof Below.OnLayer(var name)) {
         lower.add(name);
       }
@@ -110,8 +110,8 @@ record Stacking(
   private static List<NodeName> common(
       Below.Local local, Map<NodeName, Integer> nodes, Function<LayerName, List<NodeName>> known) {
     Optional<List<NodeName>> common = Optional.empty();
-    for (Below.Ground ground : local.grounds()) {
-      if (ground instanceof Below.OnLayer(var lower)) {
+    for (Below.Backing backing : local.backings()) {
+      if (backing instanceof Below.OnLayer(var lower)) {
         List<NodeName> there = known.apply(lower);
         common = Optional.of(common.map(some -> both(some, there)).orElse(there));
       }
@@ -171,8 +171,8 @@ record Stacking(
     Map<NodeName, SequencedMap<DevicePath, List<LayerName>>> disks = new HashMap<>();
     for (Layer layer : layers.values()) {
       for (NodeName node : found(nodesOf, layer.name())) {
-        for (Below.Ground ground : layer.over().on(node)) {
-          if (ground instanceof Below.OnDisk(var path)) {
+        for (Below.Backing backing : layer.over().on(node)) {
+          if (backing instanceof Below.OnDisk(var path)) {
             SequencedMap<DevicePath, List<LayerName>> here =
                 disks.computeIfAbsent(node, _ -> new LinkedHashMap<>());
             add(here, path, layer.name());

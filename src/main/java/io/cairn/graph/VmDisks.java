@@ -9,7 +9,7 @@ import java.util.Optional;
  */
 public record VmDisks(Layer.Machine vm, Cluster cluster) {
   /** The boot disk on that node, or the file system that holds its file. */
-  public Below.Ground boot(NodeName node) {
+  public Below.Backing boot(NodeName node) {
     return cluster.allBelow(vm, node).getFirst();
   }
 

@@ -26,7 +26,7 @@ public final class HandOverEngine implements HandOver {
   @Override
   public List<Probe> probes(Cluster cluster, NodeName node) {
     return cluster.adopts() && !DeclaredResources.on(cluster, node).isEmpty()
-        ? FormerNode.probes()
+        ? ForeignNode.probes()
         : List.of();
   }
 
@@ -36,13 +36,14 @@ public final class HandOverEngine implements HandOver {
     if (!context.cluster().adopts()) {
       return false;
     }
-    List<FormerNode> nodes = FormerNode.all(context);
+    List<ForeignNode> nodes = ForeignNode.all(context);
     List<Layer.Drbd> resources = DeclaredResources.all(context.cluster());
-    return nodes.stream().noneMatch(node -> node.has(FormerNode.DONE))
+    return nodes.stream().noneMatch(node -> node.has(ForeignNode.DONE))
         && nodes.stream()
             .anyMatch(
                 node ->
-                    node.has(FormerNode.KEPT) || resources.stream().anyMatch(node::hasForeignFile));
+                    node.has(ForeignNode.KEPT)
+                        || resources.stream().anyMatch(node::hasForeignFile));
   }
 
   /** None: the steps of a hand-over depend on those of the other engines; see {@link #around}. */
@@ -82,15 +83,15 @@ public final class HandOverEngine implements HandOver {
   @Override
   public List<NodeState> nodeStates(Context context) {
     return isPending(context)
-        ? FormerNode.all(context).stream().map(HandOverEngine::pending).toList()
+        ? ForeignNode.all(context).stream().map(HandOverEngine::pending).toList()
         : List.of();
   }
 
-  private static NodeState pending(FormerNode node) {
+  private static NodeState pending(ForeignNode node) {
     Finding finding =
         Finding.warning(Code.ADOPT_PENDING)
             .at(Location.of(node.name()))
-            .saw(node.has(FormerNode.KEPT) ? "an interrupted hand-over" : "a hand-built node", "")
+            .saw(node.has(ForeignNode.KEPT) ? "an interrupted hand-over" : "a hand-built node", "")
             .because(
                 "Cairn does not manage the cluster yet. An interrupted hand-over leaves the cluster without automatic failover.",
                 "cairn apply");
@@ -102,7 +103,7 @@ public final class HandOverEngine implements HandOver {
    * With a dead node or a split brain, the hand-over can go on only after 'failover' or 'resolve'.
    */
   private static boolean isStuck(Context context) {
-    return FormerNode.hasBegun(context)
-        && FormerNode.all(context).stream().anyMatch(FormerNode::isDisconnected);
+    return ForeignNode.hasBegun(context)
+        && ForeignNode.all(context).stream().anyMatch(ForeignNode::isDisconnected);
   }
 }

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The order of a hand-over. The former Pacemaker runs in maintenance mode until DRBD has Cairn's
+ * The order of a hand-over. The foreign Pacemaker runs in maintenance mode until DRBD has Cairn's
  * fence-peer handler and the layers have their units; then it makes way for Cairn's.
  */
 record HandOverPlanner(Context context) {
@@ -34,7 +34,7 @@ record HandOverPlanner(Context context) {
   private static final Condition APPLIED = HandOverCondition.APPLIED.reached();
 
   List<Step> around(List<Step> others) {
-    List<FormerNode> nodes = FormerNode.all(context);
+    List<ForeignNode> nodes = ForeignNode.all(context);
     List<Step> steps = new ArrayList<>();
     nodes.stream()
         .flatMap(node -> new Preparation(context, node).steps().stream())
@@ -49,7 +49,7 @@ record HandOverPlanner(Context context) {
     for (Layer.Drbd resource : DeclaredResources.all(context.cluster())) {
       context.activeOn(resource).forEach(node -> steps.add(startUnits(resource, node)));
     }
-    nodes.stream().filter(FormerNode::runsFormerPacemaker).forEach(it -> steps.add(stop(it)));
+    nodes.stream().filter(ForeignNode::runsForeignPacemaker).forEach(it -> steps.add(stop(it)));
     nodes.stream().filter(node -> node.cib().isPresent()).forEach(it -> steps.add(retire(it)));
     nodes.forEach(node -> steps.add(finish(node)));
     return steps;
@@ -60,8 +60,8 @@ record HandOverPlanner(Context context) {
   }
 
   /**
-   * The package installations and the steps that they need: a failed download must leave the former
-   * failover working.
+   * The package installations and the steps that they need: a failed download must leave the
+   * foreign failover working.
    */
   private static Set<Step> installation(List<Step> steps) {
     Set<Step> found = new HashSet<>();
@@ -111,7 +111,7 @@ record HandOverPlanner(Context context) {
     for (Layer layer : context.cluster().movingWith(resource)) {
       Units.active(layer, context.cluster()).map(HandOverPlanner::isActive).ifPresent(step::check);
       if (layer instanceof Layer.Address address) {
-        step.runs(dropFormerPrefix(address));
+        step.runs(dropPreviousPrefix(address));
       }
     }
     return step.needs(Preparation.DONE, CONVERTED).provides(STARTED).build();
@@ -122,7 +122,7 @@ record HandOverPlanner(Context context) {
   }
 
   /** The unit has added the address beside the agent's, so connections stay open. */
-  private static Command dropFormerPrefix(Layer.Address layer) {
+  private static Command dropPreviousPrefix(Layer.Address layer) {
     return Command.script(
         """
         if ip -oneline address show to %1$s | grep -q -F ' %2$s '; then
@@ -133,7 +133,7 @@ record HandOverPlanner(Context context) {
             .formatted(layer.address().address(), layer.address()));
   }
 
-  private static Step stop(FormerNode node) {
+  private static Step stop(ForeignNode node) {
     return Step.node("hand-over", "stop", node.name())
         .says("Stop the former Pacemaker", "Cairn's units run its resources")
         .mark(PlanSymbol.CHANGE)
@@ -148,12 +148,12 @@ record HandOverPlanner(Context context) {
   }
 
   // Pacemaker's drop-ins keep systemd from restarting a service (lib/services/systemd.c)
-  private Step retire(FormerNode node) {
+  private Step retire(ForeignNode node) {
     Step.Builder step =
         Step.node("hand-over", "retire", node.name())
-            .says("Remove the former CIB", "a copy is in " + FormerNode.CIB)
+            .says("Remove the former CIB", "a copy is in " + ForeignNode.CIB)
             .mark(PlanSymbol.DESTROY)
-            .guard(Guard.that(FormerNode.CIB + " exists", "[ -s " + FormerNode.CIB + " ]"))
+            .guard(Guard.that(ForeignNode.CIB + " exists", "[ -s " + ForeignNode.CIB + " ]"))
             .guard(
                 Guard.that(
                     "Pacemaker does not run", "! systemctl --quiet is-active pacemaker.service"))
@@ -170,10 +170,10 @@ record HandOverPlanner(Context context) {
         .build();
   }
 
-  private static Step finish(FormerNode node) {
+  private static Step finish(ForeignNode node) {
     return Step.node("hand-over", "finish", node.name())
         .says("Record that the hand-over has ended", "Cairn adopts nothing else from then on")
-        .runs(Command.script(": > %1$s; sync %1$s".formatted(FormerNode.DONE)))
+        .runs(Command.script(": > %1$s; sync %1$s".formatted(ForeignNode.DONE)))
         .needs(APPLIED, STARTED, RETIRED)
         .build();
   }

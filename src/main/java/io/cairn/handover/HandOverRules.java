@@ -21,12 +21,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The checks that the cluster file describes all that a hand-over takes from the former setup. */
+/** The checks that the cluster file describes all that a hand-over takes from the foreign setup. */
 record HandOverRules(Context context) {
   List<Finding> findings() {
     List<Finding> findings = new ArrayList<>();
-    boolean hasBegun = FormerNode.hasBegun(context);
-    for (FormerNode node : FormerNode.all(context)) {
+    boolean hasBegun = ForeignNode.hasBegun(context);
+    for (ForeignNode node : ForeignNode.all(context)) {
       node.server().unknown().forEach((probe, why) -> findings.add(unread(node, probe, why)));
       node.primitives().forEach(primitive -> undeclared(primitive).ifPresent(findings::add));
       if (!hasBegun) {
@@ -45,7 +45,7 @@ record HandOverRules(Context context) {
   /** After an interruption the plan may have to start layers that the survey could not read. */
   List<Finding> objections(List<Step> steps) {
     return steps.stream()
-        .filter(_ -> !FormerNode.hasBegun(context))
+        .filter(_ -> !ForeignNode.hasBegun(context))
         .filter(step -> step.subject() instanceof Subject.OfLayer && step.effect() != Effect.SAFE)
         .map(
             step ->
@@ -65,7 +65,7 @@ record HandOverRules(Context context) {
         .because("The hand-over could interrupt a service, or leave it unmanaged.", correction);
   }
 
-  private static Finding unread(FormerNode node, String probe, String why) {
+  private static Finding unread(ForeignNode node, String probe, String why) {
     return refusal(
         Location.of(node.name()),
         "no answer from " + probe + ": " + why,
@@ -81,7 +81,7 @@ record HandOverRules(Context context) {
             "To keep automatic failover, declare fencing and 'failover: automatic'.");
   }
 
-  private List<Finding> manager(FormerNode node) {
+  private List<Finding> manager(ForeignNode node) {
     Location where = Location.of(node.name());
     List<Finding> findings = new ArrayList<>();
     if (node.server().heartbeatFiles().isPresent()) {
@@ -91,7 +91,7 @@ record HandOverRules(Context context) {
               "a configuration of Heartbeat",
               "Remove Heartbeat in a downtime, start the resources by hand, and plan again."));
     }
-    if (node.cib().isPresent() && !node.runsFormerPacemaker()) {
+    if (node.cib().isPresent() && !node.runsForeignPacemaker()) {
       findings.add(
           refusal(where, "a CIB, but Pacemaker does not run", "Start Pacemaker on this node."));
     }
@@ -119,7 +119,8 @@ record HandOverRules(Context context) {
         .flatMap(cib -> cib.configuration().all("node").stream())
         .map(member -> member.attribute("uname"))
         .filter(
-            name -> FormerNode.all(context).stream().noneMatch(it -> it.name().text().equals(name)))
+            name ->
+                ForeignNode.all(context).stream().noneMatch(it -> it.name().text().equals(name)))
         .map(
             name ->
                 refusal(
@@ -130,7 +131,7 @@ record HandOverRules(Context context) {
     return findings;
   }
 
-  private List<Finding> resource(Layer.Drbd declared, FormerNode node) {
+  private List<Finding> resource(Layer.Drbd declared, ForeignNode node) {
     DrbdConf.Resource resource = node.server().drbd().resources().get(declared.name().text());
     DrbdConf.Replica replica =
         resource == null ? null : resource.replicas().get(node.name().text());
@@ -188,7 +189,7 @@ record HandOverRules(Context context) {
     return resource.volumes() > 1 ? Optional.of("several volumes") : Optional.empty();
   }
 
-  /** The former CIB is removed as a whole, so each of its resources needs a layer. */
+  /** The foreign CIB is removed as a whole, so each of its resources needs a layer. */
   private Optional<Finding> undeclared(CibPrimitive primitive) {
     ManagedResource resource = primitive.resource();
     Location where = Location.of(resource.source());

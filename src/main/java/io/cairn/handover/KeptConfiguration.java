@@ -17,12 +17,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The copy of a node's former configuration, with a script that undoes the changes which are not in
- * files. Both are made before anything is changed.
+ * The copy of a node's foreign configuration, with a script that undoes the changes which are not
+ * in files. Both are made before anything is changed.
  */
-record KeptConfiguration(Context context, FormerNode node) {
-  static final String FILES = FormerNode.KEPT + "/files";
-  static final String UNDO = FormerNode.KEPT + "/undo.sh";
+record KeptConfiguration(Context context, ForeignNode node) {
+  static final String FILES = ForeignNode.KEPT + "/files";
+  static final String UNDO = ForeignNode.KEPT + "/undo.sh";
 
   /** The prefix of the fstab lines that the hand-over has retired. */
   static final String RETIRED = "#cairn-adopted# ";
@@ -38,7 +38,7 @@ record KeptConfiguration(Context context, FormerNode node) {
     return Command.script(
         Script.resource(KeptConfiguration.class, "keep.sh")
             .withoutFinalNewline()
-            .withShell("kept", FormerNode.KEPT)
+            .withShell("kept", ForeignNode.KEPT)
             .withShell("units", Shell.join(units.toList()))
             .withShell("layers", Shell.join(layers(cluster)))
             .with("undo", undo())
@@ -46,7 +46,7 @@ record KeptConfiguration(Context context, FormerNode node) {
             .text());
   }
 
-  /** The layers, each with the value by which the former configuration knows it. */
+  /** The layers, each with the value by which the foreign configuration knows it. */
   static List<String> layers(Cluster cluster) {
     return cluster.layers().values().stream().map(it -> it.name() + identity(it)).sorted().toList();
   }
@@ -75,7 +75,7 @@ record KeptConfiguration(Context context, FormerNode node) {
                         "! mountpoint --quiet -- %s || %s"
                             .formatted(
                                 Shell.quote(fileSystem.mount()),
-                                it.relabel(it.formerLabel()).toShell())));
+                                it.relabel(it.previousLabel()).toShell())));
         lines.add(mountPoint(fileSystem, "-i"));
       } else if (layer instanceof Layer.VolumeGroup group) {
         NodeName seenOn =
@@ -84,7 +84,7 @@ record KeptConfiguration(Context context, FormerNode node) {
                 : node.name();
         new LvmTags(group, seenOn, context).undo().ifPresent(lines::add);
       } else if (layer instanceof Layer.Address address) {
-        formerPrefix(address).ifPresent(lines::add);
+        previousPrefix(address).ifPresent(lines::add);
       }
     }
     return String.join("\n", lines);
@@ -106,7 +106,7 @@ record KeptConfiguration(Context context, FormerNode node) {
   }
 
   /** IPaddr2 looks for the address with its own prefix length. */
-  private Optional<String> formerPrefix(Layer.Address layer) {
+  private Optional<String> previousPrefix(Layer.Address layer) {
     return node.primitives().stream()
         .map(CibPrimitive::resource)
         .filter(resource -> resource.isDescribedBy(layer))

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The steps of a hand-over on one node that precede those of all other engines. */
-record Preparation(Context context, FormerNode node) {
+record Preparation(Context context, ForeignNode node) {
   /** The condition that every node is prepared. */
   static final Condition DONE = HandOverCondition.PREPARED.reached();
 
@@ -66,10 +66,10 @@ record Preparation(Context context, FormerNode node) {
           .forEach(resource -> changes.add(endFencing(resource)));
     }
     List<Step.Builder> steps = new ArrayList<>();
-    if (!FormerNode.hasBegun(context)) {
+    if (!ForeignNode.hasBegun(context)) {
       steps.add(keep());
     }
-    if (node.runsFormerPacemaker()) {
+    if (node.runsForeignPacemaker()) {
       steps.add(unmanage());
     }
     changes.forEach(step -> steps.add(step.mark(PlanSymbol.CHANGE).needs(KEPT, UNMANAGED)));
@@ -84,7 +84,7 @@ record Preparation(Context context, FormerNode node) {
     Step.Builder step =
         Step.node("hand-over", "keep", node.name())
             .says(
-                "Keep the former configuration in " + FormerNode.KEPT, "cairn release restores it")
+                "Keep the former configuration in " + ForeignNode.KEPT, "cairn release restores it")
             .guard(NO_SBD)
             .runs(new KeptConfiguration(context, node).keep())
             .provides(KEPT);
@@ -207,7 +207,7 @@ record Preparation(Context context, FormerNode node) {
   /** The resource that may have started the service without systemd. */
   private Optional<CibPrimitive> agent(Layer.Service service) {
     return node.primitives().stream()
-        .filter(primitive -> node.runsFormerPacemaker() && primitive.standard().equals("ocf"))
+        .filter(primitive -> node.runsForeignPacemaker() && primitive.standard().equals("ocf"))
         .filter(primitive -> primitive.resource().isDescribedBy(service))
         .findFirst();
   }
@@ -226,7 +226,7 @@ record Preparation(Context context, FormerNode node) {
                         PgsqlAgent.of(agent)
                             .map(PgsqlAgent::isOnline)
                             .orElse("systemctl is-active -- " + Shell.quote(service.unit())))
-                    .with("marker", FormerNode.KEPT + "/restarted-" + service.name())
+                    .with("marker", ForeignNode.KEPT + "/restarted-" + service.name())
                     .text()));
   }
 

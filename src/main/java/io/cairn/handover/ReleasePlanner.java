@@ -22,7 +22,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The steps that give an adopted cluster back to its former configuration. */
+/** The steps that give an adopted cluster back to its foreign configuration. */
 public record ReleasePlanner(Context context) {
   private static final Condition UNMANAGED = HandOverCondition.OWN_PACEMAKER_STOPPED.reached();
   private static final Condition RESTORED = HandOverCondition.FOREIGN_FILES_RESTORED.reached();
@@ -31,19 +31,19 @@ public record ReleasePlanner(Context context) {
   private static final Condition STARTED = HandOverCondition.FOREIGN_PACEMAKER_STARTED.reached();
   private static final Condition RESUMED = HandOverCondition.FOREIGN_PACEMAKER_MANAGES.reached();
 
-  /** The reason why the former configuration cannot be restored; empty if it can. */
+  /** The reason why the foreign configuration cannot be restored; empty if it can. */
   public Optional<String> obstacle() {
     Cluster cluster = context.cluster();
-    List<FormerNode> nodes = FormerNode.all(context);
+    List<ForeignNode> nodes = ForeignNode.all(context);
     if (!context.observed().unreachable().isEmpty()) {
       return Optional.of("all nodes are needed: " + context.observed().unreachable());
     }
     if (!cluster.adopts() || nodes.isEmpty()) {
       return Optional.of("the file does not have 'adopt: true'");
     }
-    for (FormerNode node : nodes) {
-      if (!node.has(FormerNode.KEPT)) {
-        return Optional.of(node.name() + " has no former configuration in " + FormerNode.KEPT);
+    for (ForeignNode node : nodes) {
+      if (!node.has(ForeignNode.KEPT)) {
+        return Optional.of(node.name() + " has no former configuration in " + ForeignNode.KEPT);
       }
       if (!node.adoptedLayers().equals(KeptConfiguration.layers(cluster))) {
         return Optional.of(
@@ -51,7 +51,7 @@ public record ReleasePlanner(Context context) {
                 + String.join(", ", node.adoptedLayers()));
       }
     }
-    if (nodes.stream().noneMatch(node -> node.has(FormerNode.DONE))) {
+    if (nodes.stream().noneMatch(node -> node.has(ForeignNode.DONE))) {
       return Optional.of("the hand-over has not ended; 'cairn apply' ends it");
     }
     if (cluster.notifications().isPresent()) {
@@ -68,15 +68,15 @@ public record ReleasePlanner(Context context) {
   }
 
   public List<Step> steps() {
-    List<FormerNode> nodes = FormerNode.all(context);
+    List<ForeignNode> nodes = ForeignNode.all(context);
     List<Step.Builder> steps = new ArrayList<>();
     steps.addAll(inTurn(nodes, "stop", this::stopPacemaker));
     nodes.forEach(node -> steps.add(restore(node)));
     // A node takes verify-alg and csums-alg from its peer (drbd_receiver.c, receive_SyncParam), so
     // the first one is adjusted again.
-    List<FormerNode> twice = Stream.concat(nodes.stream(), nodes.stream()).toList();
+    List<ForeignNode> twice = Stream.concat(nodes.stream(), nodes.stream()).toList();
     steps.addAll(inTurn(twice, "adjust", this::adjust));
-    List<FormerNode> members = nodes.stream().filter(node -> node.has(FormerNode.CIB)).toList();
+    List<ForeignNode> members = nodes.stream().filter(node -> node.has(ForeignNode.CIB)).toList();
     members.forEach(node -> steps.add(startPacemaker(node)));
     members.stream().limit(1).forEach(node -> steps.add(resume(node, members.size())));
     nodes.forEach(node -> steps.add(forget(node)));
@@ -84,7 +84,7 @@ public record ReleasePlanner(Context context) {
   }
 
   private static List<Step.Builder> inTurn(
-      List<FormerNode> nodes, String verb, UnaryOperator<Step.Builder> content) {
+      List<ForeignNode> nodes, String verb, UnaryOperator<Step.Builder> content) {
     List<Step.Builder> steps = new ArrayList<>();
     for (int turn = 1; turn <= nodes.size(); turn++) {
       steps.add(
@@ -123,7 +123,7 @@ public record ReleasePlanner(Context context) {
         .provides(UNMANAGED);
   }
 
-  private Step.Builder restore(FormerNode node) {
+  private Step.Builder restore(ForeignNode node) {
     return Step.node("release", "restore", node.name())
         .says(
             "Remove Cairn's units, tags and labels, and restore the former files",
@@ -149,15 +149,15 @@ public record ReleasePlanner(Context context) {
         .provides(ADJUSTED);
   }
 
-  private static Step.Builder startPacemaker(FormerNode node) {
+  private static Step.Builder startPacemaker(ForeignNode node) {
     return Step.node("release", "start", node.name())
         .says("Start Pacemaker with the former CIB, in maintenance mode", "it probes all resources")
-        .runs(Command.script(script("start.sh").withShell("cib", FormerNode.CIB).text()))
+        .runs(Command.script(script("start.sh").withShell("cib", ForeignNode.CIB).text()))
         .needs(ADJUSTED)
         .provides(STARTED);
   }
 
-  private static Step.Builder resume(FormerNode node, int members) {
+  private static Step.Builder resume(ForeignNode node, int members) {
     return Step.node("release", "resume", node.name())
         .says(
             "End maintenance mode, unless Pacemaker would stop or start a resource",
@@ -173,12 +173,12 @@ public record ReleasePlanner(Context context) {
         .provides(RESUMED);
   }
 
-  private static Step.Builder forget(FormerNode node) {
+  private static Step.Builder forget(ForeignNode node) {
     return Step.node("release", "forget", node.name())
         .says("Remove Cairn's markers and secrets", "the cluster is released")
         .runs(
             Command.script(
-                "cd /var/lib/cairn\nrm -rf holder drbd secrets pacemaker " + FormerNode.KEPT))
+                "cd /var/lib/cairn\nrm -rf holder drbd secrets pacemaker " + ForeignNode.KEPT))
         .needs(ADJUSTED, RESUMED);
   }
 }

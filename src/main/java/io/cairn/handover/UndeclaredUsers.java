@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The checks that no volume, mount or guest outside the file depends on the adopted storage. */
-record UndeclaredUsers(Context context, FormerNode node) {
+record UndeclaredUsers(Context context, ForeignNode node) {
   List<Finding> findings() {
     ForeignCluster alone = new ForeignCluster(List.of(node.server()));
     return Stream.of(

@@ -13,7 +13,7 @@ public sealed interface NodeLock {
   String LOCK = Locks.NODE;
 
   /** The lock file of earlier versions, and of the scripts that they installed on the node. */
-  String FORMER_LOCK = "/run/lock/cairn.lock";
+  String LEGACY_LOCK = "/run/lock/cairn.lock";
 
   /** The line that the shell prints when it is only waiting for the lock. */
   String CLAIMING = "waiting for the claim";
@@ -55,7 +55,7 @@ public sealed interface NodeLock {
               .withShell("busy", Observed.BUSY)
               .withShell("claiming", CLAIMING)
               .withShell("createLocks", Locks.CREATE)
-              .withShell("formerLock", FORMER_LOCK)
+              .withShell("formerLock", LEGACY_LOCK)
               .text();
     };
   }

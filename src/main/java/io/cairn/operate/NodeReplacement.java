@@ -108,40 +108,40 @@ public final class NodeReplacement {
   }
 
   /** The assessment of a volume group's missing device, before anything is changed. */
-  public sealed interface Outlook {
+  public sealed interface Prediction {
     /** A device that held only writethrough caches, and can be removed from the group. */
-    record Possible(Plan plan) implements Outlook {}
+    record Possible(Plan plan) implements Prediction {}
 
     /** A refusal, with the alternative. */
-    record Impossible(String why, String correction) implements Outlook {}
+    record Impossible(String why, String correction) implements Prediction {}
   }
 
   /**
    * Whether the device missing from the layer's group on that node can be removed without data
    * loss.
    */
-  public static Outlook lostDevice(Context context, Layer layer, NodeName node) {
+  public static Prediction lostDevice(Context context, Layer layer, NodeName node) {
     if (layer instanceof Layer.Existing) {
-      return new Outlook.Impossible(
+      return new Prediction.Impossible(
           layer.name() + " has 'existing: true', so Cairn does not repair it.",
           "To see what is wrong, and the commands that repair it:\n  cairn status");
     }
     if (!(layer instanceof Layer.VolumeGroup group)
         || !context.cluster().nodesOf(layer).contains(node)) {
-      return new Outlook.Impossible(
+      return new Prediction.Impossible(
           layer.name() + " is not a volume group on " + node + ".",
           "To replace an array member or a DRBD backing disk, install a blank disk and run 'cairn apply'.");
     }
     return switch (LVM.loss(group, node, context)) {
       case LvmEngine.Loss.None() ->
-          new Outlook.Impossible(
+          new Prediction.Impossible(
               "no device of " + group.name() + " is missing on " + node + ".",
               "To see what is wrong:\n  cairn status");
       case LvmEngine.Loss.Final(var why) ->
-          new Outlook.Impossible(
+          new Prediction.Impossible(
               why + ".",
               "Reconnect the device, or restore from a backup: Cairn never forces LVM to discard data.");
-      case LvmEngine.Loss.Bearable(var steps) -> new Outlook.Possible(Plan.of(steps));
+      case LvmEngine.Loss.Bearable(var steps) -> new Prediction.Possible(Plan.of(steps));
     };
   }
 

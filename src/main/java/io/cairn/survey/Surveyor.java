@@ -2,10 +2,10 @@ package io.cairn.survey;
 
 import io.cairn.engine.Engine;
 import io.cairn.engine.Engines;
-import io.cairn.engine.fact.FormerNames;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Observed;
 import io.cairn.engine.fact.Observed.NodeSurvey;
+import io.cairn.engine.fact.PreviousNames;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.fact.SystemFacts;
 import io.cairn.graph.Cluster;
@@ -199,14 +199,18 @@ public final class Surveyor {
           read(
               script,
               reply,
-              FormerNames.on(host.node(), cluster),
+              PreviousNames.on(host.node(), cluster),
               arrived == null ? asked : arrived,
               answered);
     };
   }
 
   private static NodeSurvey read(
-      SurveyScript script, Reply reply, FormerNames formerNames, Instant asked, Instant answered) {
+      SurveyScript script,
+      Reply reply,
+      PreviousNames previousNames,
+      Instant asked,
+      Instant answered) {
     try {
       SurveyScript.Answers answers = script.read(reply);
       Map<String, Reply> replies = answers.replies();
@@ -228,7 +232,7 @@ public final class Surveyor {
                   CommonFacts.blocks(common(replies, "blocks"), common(replies, "links")),
                   CommonFacts.mounts(common(replies, "mounts")),
                   replies,
-                  formerNames)
+                  previousNames)
               .withUnanswered(answers.unanswered()));
     } catch (UnreadableReply e) {
       return new NodeSurvey.Unreachable("its reply could not be parsed: " + e.getMessage());

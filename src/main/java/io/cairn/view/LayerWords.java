@@ -22,7 +22,7 @@ public final class LayerWords {
     String over =
         cluster.nodesOf(layer).stream()
             .flatMap(node -> cluster.allBelow(layer, node).stream())
-            .map(Below.Ground::text)
+            .map(Below.Backing::text)
             .distinct()
             .collect(Collectors.joining(", "));
     return (layer.isExisting() ? "existing " : "")
@@ -93,7 +93,8 @@ public final class LayerWords {
   }
 
   private static String on(Below below) {
-    return "on " + below.parts().stream().map(Below.Ground::text).collect(Collectors.joining(", "));
+    return "on "
+        + below.parts().stream().map(Below.Backing::text).collect(Collectors.joining(", "));
   }
 
   private static String cache(Cache cache) {

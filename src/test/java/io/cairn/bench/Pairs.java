@@ -72,7 +72,7 @@ public final class Pairs {
   private record Layers(String word, List<String> lines) {
     Layers(String word) {
       this(word, new ArrayList<>());
-      ground();
+      backing();
       for (int i = 1; i <= 8; i++) {
         add("vol" + i, "type: lv, over: main_, on: hdd_, size: 32M");
         replicated(i, "r" + i, "vol" + i, "data" + i);
@@ -91,7 +91,7 @@ public final class Pairs {
       add("inner", "type: lv, over: upper_, size: 32M");
     }
 
-    private void ground() {
+    private void backing() {
       String nodes = ", nodes: [%s, %s]".formatted(node(word, 1), node(word, 2));
       add("hdd", "type: raid1, over: [" + DISK + "hdd1, " + DISK + "hdd2]" + nodes);
       add("ssd", "type: raid1, over: [" + DISK + "ssd1, " + DISK + "ssd2]" + nodes);

@@ -55,7 +55,8 @@ class ClusterFileCopyTest {
                     new Listening(
                         AnsweringHost.of(node.name(), facts, Map.of(), cluster, engines), scripts));
 
-    Desk.Said said = Desk.Said.of(means, "grow", "pool", "8172M", "--yes", "-f", file.toString());
+    Desk.CommandResult said =
+        Desk.CommandResult.of(means, "grow", "pool", "8172M", "--yes", "-f", file.toString());
 
     assertThat(said.exit()).as("%s", said).isZero();
     String copy = ManagedFile.HEADER + "\n" + Files.readString(file);

@@ -2,7 +2,7 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.cli.Desk.Said;
+import io.cairn.cli.Desk.CommandResult;
 import io.cairn.drill.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -112,7 +112,7 @@ class CommandLineTest {
   void checkTakesOneFile() {
     String file = desk.file().toString();
     assertThat(desk.run("check", "-f", file, file).exit()).isZero();
-    Said said = desk.run("check", "-f", "other.yaml", file);
+    CommandResult said = desk.run("check", "-f", "other.yaml", file);
     assertThat(said.exit()).isEqualTo(1);
     assertThat(said.err()).contains("check takes one file, and here are two: other.yaml and ");
   }
@@ -162,19 +162,20 @@ class CommandLineTest {
   @Test
   void statusIsAPluginForMonitoring() throws IOException {
     assertThat(desk.cairn("status", "--monitoring"))
-        .isEqualTo(new Said(2, "CAIRN CRITICAL - erp: not built yet\n", ""));
+        .isEqualTo(new CommandResult(2, "CAIRN CRITICAL - erp: not built yet\n", ""));
     desk.cairn("apply", "--yes");
     assertThat(desk.cairn("status", "--monitoring"))
-        .isEqualTo(new Said(0, "CAIRN OK - erp: healthy\n", ""));
+        .isEqualTo(new CommandResult(0, "CAIRN OK - erp: healthy\n", ""));
     Files.createFile(desk.node("node2").resolve("dead"));
     assertThat(desk.cairn("status", "--monitoring"))
         .isEqualTo(
-            new Said(
+            new CommandResult(
                 3,
                 "CAIRN UNKNOWN - erp: unknown: no node is known to run web; node2 does not answer\n",
                 ""));
     assertThat(desk.cairn("status", "--monitoring", "--target", "mysql"))
-        .isEqualTo(new Said(1, "CAIRN WARNING - erp: degraded: node2 does not answer\n", ""));
+        .isEqualTo(
+            new CommandResult(1, "CAIRN WARNING - erp: degraded: node2 does not answer\n", ""));
   }
 
   @Test
@@ -185,7 +186,7 @@ class CommandLineTest {
             List.of("status", "--monitoring", "--bar"),
             List.of("status", "--monitoring", "--json"),
             List.of("status", "--monitoring", "--node"))) {
-      Said said = desk.run(words.toArray(String[]::new));
+      CommandResult said = desk.run(words.toArray(String[]::new));
       assertThat(said.exit()).isEqualTo(3);
       assertThat(said.out()).startsWith("CAIRN UNKNOWN - ").hasLineCount(1);
       assertThat(said.err()).isEmpty();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.Golden;
-import io.cairn.cli.Desk.Said;
+import io.cairn.cli.Desk.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,14 +23,14 @@ class CommandsTest {
     this.desk = new Desk(folder);
   }
 
-  private static JsonNode json(Said said) throws IOException {
+  private static JsonNode json(CommandResult said) throws IOException {
     return new ObjectMapper().readTree(said.out());
   }
 
   @Test
   void plansAppliesAndThenHasNothingToDo() throws IOException {
     assertThat(desk.cairn("plan").exit()).isEqualTo(2);
-    Said applied = desk.cairn("apply", "--yes");
+    CommandResult applied = desk.cairn("apply", "--yes");
     assertThat(applied.exit()).as(applied.err()).isZero();
     assertThat(applied.out()).contains("Applied: 20 steps, and a new survey finds nothing left");
     assertThat(desk.marks("node1"))
@@ -51,7 +51,7 @@ class CommandsTest {
 
   @Test
   void doesNothingUnasked() throws IOException {
-    Said said = desk.cairn("apply");
+    CommandResult said = desk.cairn("apply");
     assertThat(said.exit()).isEqualTo(1);
     assertThat(said.err()).contains("No terminal to confirm on. Use --yes.");
     assertThat(desk.marks("node1")).isEmpty();
@@ -59,21 +59,21 @@ class CommandsTest {
 
   @Test
   void plansALayerWithWhatItNeedsAndNamesTheRest() {
-    Said said = desk.cairn("plan", "--target", "store1");
+    CommandResult said = desk.cairn("plan", "--target", "store1");
     assertThat(said.exit()).isEqualTo(2);
     Golden.check("cli/plan-target.txt", said.out());
   }
 
   @Test
   void appliesALayerAndLeavesTheRestAlone() throws IOException {
-    Said said = desk.cairn("apply", "--yes", "--target", "store1");
+    CommandResult said = desk.cairn("apply", "--yes", "--target", "store1");
     assertThat(said.exit()).as(said.err()).isZero();
     assertThat(said.out())
         .contains(
             "a new survey finds nothing left to do in the selected part. Left out: 12 steps: ");
     assertThat(desk.marks("node1")).contains("store1.active").doesNotContain("mysql", "r1", "web");
     assertThat(desk.marks("node2")).containsExactly("r0", "store1", "tools");
-    Said again = desk.cairn("apply", "--yes", "--target", "store1");
+    CommandResult again = desk.cairn("apply", "--yes", "--target", "store1");
     assertThat(again.exit()).isZero();
     assertThat(again.out()).startsWith("Nothing to do in the selected part. Left out: 12 steps: ");
     assertThat(desk.cairn("plan", "--target", "store1").exit()).isZero();
@@ -82,7 +82,7 @@ class CommandsTest {
 
   @Test
   void appliesANodeWithWhatItNeedsOnTheOther() throws IOException {
-    Said said = desk.cairn("apply", "--yes", "--node", "node1");
+    CommandResult said = desk.cairn("apply", "--yes", "--node", "node1");
     assertThat(said.exit()).as(said.err()).isZero();
     // r0 can be used on node1 only when it is built on both; r1 is used on node2
     assertThat(desk.marks("node2")).containsExactly("mysql", "r0", "store1", "tools");
@@ -90,7 +90,7 @@ class CommandsTest {
 
   @Test
   void meansALayerOnANodeWhenBothAreNamed() throws IOException {
-    Said said = desk.cairn("apply", "--yes", "--node", "node2", "--target", "r0");
+    CommandResult said = desk.cairn("apply", "--yes", "--node", "node2", "--target", "r0");
     assertThat(said.exit()).as(said.err()).isZero();
     assertThat(desk.marks("node1")).isEmpty();
     assertThat(desk.marks("node2")).containsExactly("r0", "tools");
@@ -98,7 +98,7 @@ class CommandsTest {
 
   @Test
   void tellsAllUnknownNamesAtOnceWithTheNearest() throws IOException {
-    Said said =
+    CommandResult said =
         desk.cairn("apply", "--yes", "--node", "nod1", "--target", "mysq", "--target", "r0");
     assertThat(said.exit()).isEqualTo(1);
     assertThat(said.err())
@@ -113,7 +113,7 @@ class CommandsTest {
   @Test
   void refusesAPartToo_whenAnErrorStandsElsewhere() throws IOException {
     Files.createFile(desk.node("node2").resolve("dead"));
-    Said said = desk.cairn("apply", "--yes", "--node", "node1", "--target", "r0");
+    CommandResult said = desk.cairn("apply", "--yes", "--node", "node1", "--target", "r0");
     assertThat(said.exit()).isEqualTo(1);
     assertThat(said.err()).contains("CHALK-01: Node unreachable").contains("nothing was changed");
     assertThat(desk.marks("node1")).isEmpty();
@@ -123,7 +123,7 @@ class CommandsTest {
   void savedPlanKeepsItsPart() throws IOException {
     String saved = folder.resolve("saved").toString();
     assertThat(desk.cairn("plan", "--target", "r0", "-o", saved).exit()).isEqualTo(2);
-    Said said = desk.cairn("apply", saved);
+    CommandResult said = desk.cairn("apply", saved);
     assertThat(said.exit()).as(said.err()).isZero();
     assertThat(desk.marks("node1")).containsExactly("r0", "r0.active", "tools");
     assertThat(desk.cairn("apply", saved, "--target", "r1").err())
@@ -136,7 +136,7 @@ class CommandsTest {
     drawTheCurtain();
     String saved = folder.resolve("saved").toString();
     desk.cairn("plan", "-o", saved);
-    Said said = desk.cairn("apply", saved);
+    CommandResult said = desk.cairn("apply", saved);
     assertThat(said.exit()).isEqualTo(1);
     assertThat(said.out()).contains("The new survey shows further steps:\nstore1  btrfs over r0\n");
     assertThat(said.err())
@@ -149,7 +149,7 @@ class CommandsTest {
   void whatIsSeenOnlyThenIsShownAndDone() throws IOException {
     desk.cairn("apply", "--yes");
     drawTheCurtain();
-    Said said = desk.cairn("apply", "--yes");
+    CommandResult said = desk.cairn("apply", "--yes");
     assertThat(said.exit()).isZero();
     assertThat(said.out())
         .contains("The new survey shows further steps:\nmysql  lxc over store1\n")
@@ -171,7 +171,7 @@ class CommandsTest {
     String saved = folder.resolve("saved").toString();
     desk.cairn("plan", "-o", saved);
     Files.createFile(desk.node("node2").resolve("tools"));
-    Said said = desk.cairn("apply", saved);
+    CommandResult said = desk.cairn("apply", saved);
     assertThat(said.exit()).isEqualTo(1);
     assertThat(said.err()).contains("approved, but not needed any more: tools/write@node2");
     assertThat(desk.marks("node1")).isEmpty();
@@ -180,7 +180,7 @@ class CommandsTest {
   @Test
   void failureTellsTheCommandItsOutputAndWhatToDo() throws IOException {
     Files.createFile(desk.node("node1").resolve("store1.broken"));
-    Said said = desk.cairn("apply", "--yes");
+    CommandResult said = desk.cairn("apply", "--yes");
     assertThat(said.exit()).isEqualTo(1);
     assertThat(said.err())
         .contains("cannot write store1: No space left on device")
@@ -192,7 +192,8 @@ class CommandsTest {
 
   @Test
   void verboseShowsCommandsAndTheirOutput() {
-    Said said = desk.cairn("apply", "--yes", "--verbose", "--node", "node2", "--target", "r0");
+    CommandResult said =
+        desk.cairn("apply", "--yes", "--verbose", "--node", "node2", "--target", "r0");
     assertThat(said.err())
         .contains("node2# touch " + desk.node("node2").resolve("r0"))
         .contains("node2> r0 is drawn");
@@ -206,7 +207,7 @@ class CommandsTest {
     assertThat(plan.path("along").toString()).contains("tools/write@node1");
     assertThat(plan.path("leftOut")).hasSize(15);
     Files.createFile(desk.node("node2").resolve("dead"));
-    Said refused = desk.cairn("plan", "--json");
+    CommandResult refused = desk.cairn("plan", "--json");
     assertThat(refused.exit()).isEqualTo(1);
     assertThat(json(refused).path("refused").asBoolean()).isTrue();
     assertThat(json(refused).path("findings").get(0).path("code").asText()).isEqualTo("CHALK-01");
@@ -228,7 +229,7 @@ class CommandsTest {
   @Test
   void statusOfADeadNodeIsNoError() throws IOException {
     Files.createFile(desk.node("node2").resolve("dead"));
-    Said said = desk.cairn("status");
+    CommandResult said = desk.cairn("status");
     assertThat(said.exit()).isZero();
     assertThat(said.out()).startsWith("erp: ").contains("node2  does not answer");
   }
@@ -236,7 +237,7 @@ class CommandsTest {
   @Test
   void movesAndSaysBeforehandWhatItWouldDo() throws IOException {
     desk.cairn("apply", "--yes");
-    Said prospect = desk.cairn("move", "mysql", "node2", "--dry-run", "--json");
+    CommandResult prospect = desk.cairn("move", "mysql", "node2", "--dry-run", "--json");
     assertThat(prospect.exit()).isEqualTo(2);
     assertThat(json(prospect).path("plan").path("steps").findValuesAsText("id"))
         .containsExactly(
@@ -257,7 +258,7 @@ class CommandsTest {
   void moveThatFailsMidwayGoesBack() throws IOException {
     desk.cairn("apply", "--yes");
     Files.createFile(desk.node("node2").resolve("store1.active.broken"));
-    Said said = desk.cairn("move", "mysql", "node2");
+    CommandResult said = desk.cairn("move", "mysql", "node2");
     assertThat(said.exit()).isEqualTo(1);
     assertThat(said.err()).contains("not moved; everything runs on node1 again");
     assertThat(desk.marks("node1")).contains("mysql.active", "store1.active", "r0.active");
@@ -265,7 +266,7 @@ class CommandsTest {
 
   @Test
   void impossibleProspectIsAnErrorAndJsonAllTheSame() throws IOException {
-    Said said = desk.cairn("move", "mysql", "node2", "--dry-run", "--json");
+    CommandResult said = desk.cairn("move", "mysql", "node2", "--dry-run", "--json");
     assertThat(said.exit()).isEqualTo(1);
     assertThat(json(said).path("possible").asBoolean()).isFalse();
     assertThat(said.err()).contains("r0 is not primary on any node.");
@@ -275,13 +276,13 @@ class CommandsTest {
   @Test
   void checkTellsAllErrorsInWordsAndInJson() throws IOException {
     assertThat(desk.run("check", desk.file().toString()).exit()).isZero();
-    Said clean = desk.cairn("check", "--json");
+    CommandResult clean = desk.cairn("check", "--json");
     assertThat(clean.exit()).isZero();
     assertThat(json(clean).path("findings").findValuesAsText("code")).containsExactly("FILE-90");
     String text =
         Files.readString(desk.file()).replace("over: r0", "ovre: r0").replace("node1,", "nodeX,");
     Files.writeString(desk.file(), text);
-    Said said = desk.cairn("check", "--json");
+    CommandResult said = desk.cairn("check", "--json");
     assertThat(said.exit()).isEqualTo(1);
     assertThat(json(said).path("findings").findValuesAsText("severity")).contains("error");
     assertThat(said.err()).contains("Did you mean 'over'?").contains("nothing was done.");
@@ -291,14 +292,14 @@ class CommandsTest {
   void anEnginesNoteLeavesTheExitCodeOfCheck() throws IOException {
     String oneLink =
         Files.readString(Path.of("examples/ha.yaml")).replace("root@10.1.0.5", "root@db1");
-    Said said = desk.run("check", Files.writeString(desk.file(), oneLink).toString());
+    CommandResult said = desk.run("check", Files.writeString(desk.file(), oneLink).toString());
     assertThat(said.out()).contains("HA-15");
     assertThat(said.exit()).isZero();
   }
 
   @Test
   void endlessFileIsRefusedWithoutReadingItAll() {
-    Said said = desk.run("check", "-f", "/dev/zero");
+    CommandResult said = desk.run("check", "-f", "/dev/zero");
     assertThat(said.exit()).isEqualTo(1);
     assertThat(said.err())
         .contains("/dev/zero is larger than a cluster file can be")
@@ -307,7 +308,7 @@ class CommandsTest {
 
   @Test
   void missingFileIsToldWithWhatToDo() {
-    Said said = desk.run("status", "-f", folder.resolve("none.yaml").toString());
+    CommandResult said = desk.run("status", "-f", folder.resolve("none.yaml").toString());
     assertThat(said.exit()).isEqualTo(1);
     assertThat(said.err())
         .contains("there is no file")
@@ -317,7 +318,7 @@ class CommandsTest {
 
   @Test
   void mistypedCommandIsAnsweredWithTheNearest() {
-    Said said = desk.run("stauts");
+    CommandResult said = desk.run("stauts");
     assertThat(said.exit()).isEqualTo(1);
     assertThat(said.err()).contains("Did you mean: cairn status").contains("See 'cairn --help'.");
     assertThat(desk.run("plan", "--tagret", "r0").err()).contains("See 'cairn plan --help'.");
@@ -336,7 +337,7 @@ class CommandsTest {
 
   @Test
   void pauseOfAWatchIsAtLeastASecond() {
-    Said said = desk.cairn("status", "--watch", "--interval", "0");
+    CommandResult said = desk.cairn("status", "--watch", "--interval", "0");
     assertThat(said.exit()).isEqualTo(1);
     assertThat(said.err()).contains("the pause is at least 1 second");
   }
@@ -344,7 +345,7 @@ class CommandsTest {
   @Test
   void helpOfEveryCommandEndsWell() {
     for (String command : List.of("plan", "snapshot", "lab", "completion")) {
-      Said said = desk.run("help", command);
+      CommandResult said = desk.run("help", command);
       assertThat(said.exit()).isZero();
       assertThat(said.out()).contains("Examples:");
     }

@@ -39,9 +39,9 @@ final class Desk {
   }
 
   /** What a command said. */
-  record Said(int exit, String out, String err) {
+  record CommandResult(int exit, String out, String err) {
     /** Runs it with these nodes. */
-    static Said of(AppContext means, String... words) {
+    static CommandResult of(AppContext means, String... words) {
       PrintStream out = System.out;
       PrintStream err = System.err;
       ByteArrayOutputStream said = new ByteArrayOutputStream();
@@ -50,7 +50,7 @@ final class Desk {
       System.setErr(new PrintStream(complained, true, StandardCharsets.UTF_8));
       try {
         int exit = Cairn.run(means, words);
-        return new Said(
+        return new CommandResult(
             exit,
             said.toString(StandardCharsets.UTF_8),
             complained.toString(StandardCharsets.UTF_8));
@@ -77,15 +77,15 @@ final class Desk {
   }
 
   /** The command with {@code -f} and the file. */
-  Said cairn(String... words) {
+  CommandResult cairn(String... words) {
     List<String> all = new ArrayList<>(List.of(words));
     all.addAll(List.of("-f", file().toString()));
     return run(all.toArray(String[]::new));
   }
 
   /** The command as it is. */
-  Said run(String... words) {
-    return Said.of(means(), words);
+  CommandResult run(String... words) {
+    return CommandResult.of(means(), words);
   }
 
   /** The same cluster and nodes below the commands. */

@@ -25,7 +25,7 @@ class ImportCasesTest {
   void writesTheFileAndNamesEverythingElse(Path etc, @TempDir Path directory) throws IOException {
     Path file = directory.resolve("imported.yaml");
 
-    Desk.Said said =
+    Desk.CommandResult said =
         new Desk(directory)
             .run("import", "heartbeat", etc.resolve("ha.d").toString(), "-f", file.toString());
 

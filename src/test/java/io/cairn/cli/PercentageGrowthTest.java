@@ -32,9 +32,9 @@ class PercentageGrowthTest {
     Files.copy(CASE.resolve("cluster.yaml"), file);
   }
 
-  private static Desk.Said cairn(String... words) throws IOException {
+  private static Desk.CommandResult cairn(String... words) throws IOException {
     String facts = RecordingBase.read(CASE.resolve("facts/n1.txt"));
-    return Desk.Said.of(
+    return Desk.CommandResult.of(
         new AppContext(
             ENGINES,
             (_, cluster) ->
@@ -44,7 +44,7 @@ class PercentageGrowthTest {
 
   @Test
   void addsToWhatIsThere() throws IOException {
-    Desk.Said said = cairn("grow", "pool", "+1G", "--dry-run", "-f", file.toString());
+    Desk.CommandResult said = cairn("grow", "pool", "+1G", "--dry-run", "-f", file.toString());
     assertThat(said.err())
         .contains("In the file, pool gets the size 9196M instead of its percentage.");
     assertThat(said.out()).contains("Extend thin pool pool from 8.0 GiB to 9.0 GiB");
@@ -53,14 +53,14 @@ class PercentageGrowthTest {
 
   @Test
   void refusesLessThanIsThere() throws IOException {
-    Desk.Said said = cairn("grow", "pool", "4G", "--dry-run", "-f", file.toString());
+    Desk.CommandResult said = cairn("grow", "pool", "4G", "--dry-run", "-f", file.toString());
     assertThat(said.err()).contains("pool has 8.0 GiB, and 4 GiB is less.");
     assertThat(said.exit()).isEqualTo(1);
   }
 
   @Test
   void writesWhatIsThereWhereNothingIsToGrow() throws IOException {
-    Desk.Said said = cairn("grow", "pool", "8172M", "--yes", "-f", file.toString());
+    Desk.CommandResult said = cairn("grow", "pool", "8172M", "--yes", "-f", file.toString());
     assertThat(said.out()).contains("pool has 8.0 GiB already; the file says so now.");
     assertThat(file).content().contains("over: DRBDVG, size: 8172M, autoextend");
   }

@@ -41,7 +41,7 @@ class ServeTest {
     Path dead = Files.createFile(desk.node("node2").resolve("dead"));
     Path token = folder.resolve("token");
     String address = "127.0.0.1:" + Served.freePort();
-    FutureTask<Desk.Said> serve =
+    FutureTask<Desk.CommandResult> serve =
         new FutureTask<>(
             () ->
                 desk.cairn(
@@ -104,7 +104,7 @@ class ServeTest {
   })
   void refusesWrongOptions(String option, String value, String words, @TempDir Path folder)
       throws IOException {
-    Desk.Said said = new Desk(folder).cairn("serve", option, value);
+    Desk.CommandResult said = new Desk(folder).cairn("serve", option, value);
     assertThat(said.exit()).isEqualTo(1);
     assertThat(said.err()).contains(words);
   }

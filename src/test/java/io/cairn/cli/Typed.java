@@ -12,7 +12,8 @@ public record Typed(int exit, String out, String err) {
   /** Runs it with these engines and hosts. */
   public static Typed run(
       Engines engines, BiFunction<Node, NodeLock, Host> hosts, String... words) {
-    Desk.Said said = Desk.Said.of(new AppContext(engines, (_, _) -> hosts::apply), words);
+    Desk.CommandResult said =
+        Desk.CommandResult.of(new AppContext(engines, (_, _) -> hosts::apply), words);
     return new Typed(said.exit(), said.out(), said.err());
   }
 }

@@ -179,7 +179,7 @@ class ClusterFileTest {
     String last = "  l9000: { type: lxc, over: /dev/vg/lv, image: a/b }\n";
     assertThat(codes("cluster: c\nnodes: { n: { ssh: n } }\nlayers:\n" + chain + last))
         .hasSize(200)
-        .containsOnly(ProblemCode.WRONG_GROUND);
+        .containsOnly(ProblemCode.WRONG_BACKING);
   }
 
   @Test
@@ -316,7 +316,7 @@ class ClusterFileTest {
     return new LayerName(text);
   }
 
-  private static Below.Ground disk(String path) {
+  private static Below.Backing disk(String path) {
     return new Below.OnDisk(new DevicePath(path));
   }
 

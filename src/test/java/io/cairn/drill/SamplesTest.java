@@ -78,7 +78,7 @@ class SamplesTest {
   }
 
   @Test
-  void aTakeoverIsNotTwoPrimariesUntilTheFormerOneIsSeenAgain() {
+  void aTakeoverIsNotTwoPrimariesUntilThePreviousOneIsSeenAgain() {
     see(DB1, "first quorate,member " + PRIMARY);
     see(DB2, "first quorate,member " + ALONE);
     assertThat(new Samples(all).hadTwoPrimaries()).isFalse();

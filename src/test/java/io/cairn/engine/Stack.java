@@ -6,11 +6,11 @@ import io.cairn.cluster.grammar.LocalFiles;
 import io.cairn.cluster.yaml.FileText;
 import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.fact.BlockDevices.Device;
-import io.cairn.engine.fact.FormerNames;
 import io.cairn.engine.fact.Mounts;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Observed;
 import io.cairn.engine.fact.Observed.NodeSurvey;
+import io.cairn.engine.fact.PreviousNames;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.fact.SystemFacts;
 import io.cairn.engine.step.Command;
@@ -123,7 +123,7 @@ public final class Stack {
     nodes.forEach(
         (node, facts) ->
             observed.put(
-                node, new NodeSurvey.Answered(facts.build(node, FormerNames.on(node, cluster)))));
+                node, new NodeSurvey.Answered(facts.build(node, PreviousNames.on(node, cluster)))));
     cluster.nodes().keySet().stream()
         .filter(node -> !nodes.containsKey(node))
         .forEach(node -> observed.put(node, new NodeSurvey.Unreachable("no route to host")));
@@ -381,7 +381,7 @@ public final class Stack {
       return this;
     }
 
-    private NodeFacts build(NodeName node, FormerNames formerNames) {
+    private NodeFacts build(NodeName node, PreviousNames previousNames) {
       String[] idAndVersion = system.split(" ");
       return new NodeFacts(
           new SystemFacts(
@@ -397,7 +397,7 @@ public final class Stack {
           new BlockDevices(devices, aliases),
           new Mounts(mounts),
           replies,
-          formerNames);
+          previousNames);
     }
   }
 

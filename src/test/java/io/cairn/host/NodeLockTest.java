@@ -85,28 +85,28 @@ class NodeLockTest {
     assertThat(
             onNode(
                 "claim true; for file in %s %s; do user flock $file echo held 2> /dev/null || echo refused; done"
-                    .formatted(NodeLock.LOCK, NodeLock.FORMER_LOCK)))
+                    .formatted(NodeLock.LOCK, NodeLock.LEGACY_LOCK)))
         .isEqualTo("refused\nrefused\n");
   }
 
   @Test
-  void aUserWhoHoldsTheFormerLockStopsNothing() throws IOException {
+  void aUserWhoHoldsTheLegacyLockStopsNothing() throws IOException {
     assertThat(
             onNode(
                 "touch %1$s; setpriv --reuid=65534 flock %1$s sleep 60 & held %1$s; claim 'echo claimed'"
-                    .formatted(NodeLock.FORMER_LOCK)))
+                    .formatted(NodeLock.LEGACY_LOCK)))
         .isEqualTo("claimed\n");
   }
 
   @Test
   void anEarlierVersionAndThisOneExcludeEachOther() throws IOException {
     assertThat(
-            onNode("claim 'flock --nonblock %s true || echo busy'".formatted(NodeLock.FORMER_LOCK)))
+            onNode("claim 'flock --nonblock %s true || echo busy'".formatted(NodeLock.LEGACY_LOCK)))
         .isEqualTo("busy\n");
     assertThat(
             onNode(
                 "echo ann > %1$s.holder; flock %1$s sleep 60 & held %1$s; claim 'echo claimed'"
-                    .formatted(NodeLock.FORMER_LOCK)))
+                    .formatted(NodeLock.LEGACY_LOCK)))
         .isEqualTo(Observed.BUSY + ": ann\nexit 1");
   }
 }

@@ -124,7 +124,7 @@ class AdoptLabTest {
 
   @Test
   @Order(3)
-  void releaseRestoresTheFormerCluster() throws IOException {
+  void releaseRestoresTheForeignCluster() throws IOException {
     String running = undisturbed();
     adopted.cairn("release", "--lab", "--yes").exits(0);
     assertThat(undisturbed()).isEqualTo(running);
@@ -162,7 +162,7 @@ class AdoptLabTest {
     servers.cairn("lab", "down").exits(0);
   }
 
-  private Program.Said adopt(String... options) {
+  private Program.CommandResult adopt(String... options) {
     return adopted.cairn(
         Stream.concat(
                 Stream.of("adopt", "--lab", "--name", "handbuilt", "alice", "bob"),

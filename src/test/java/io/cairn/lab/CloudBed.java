@@ -88,7 +88,7 @@ record CloudBed(Path folder) {
     HERE.run(argv).exits(0);
   }
 
-  Program.Said shell(String script) {
+  Program.CommandResult shell(String script) {
     return HERE.run(List.of("sh", "-c", script)).exits(0);
   }
 

@@ -2,7 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.lab.Program.Said;
+import io.cairn.lab.Program.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ final class Erp {
    * A killed Cairn's last command runs to its end on the node, and holds the node's lock until
    * then.
    */
-  Said applyOnceTheNodesAreFree() {
+  CommandResult applyOnceTheNodesAreFree() {
     return program.cairnUntil(
         said -> !said.text().contains("another Cairn works on this node"),
         "apply",
@@ -40,14 +40,14 @@ final class Erp {
 
   /** Waits until the node has started anew and answers. */
   void awaitOtherBoot(String node, String earlier) {
-    Said boot = program.on(node, "cat /proc/sys/kernel/random/boot_id");
+    CommandResult boot = program.on(node, "cat /proc/sys/kernel/random/boot_id");
     for (int i = 0; i < 200 && (boot.exit() != 0 || boot.text().equals(earlier)); i++) {
       boot = program.on(node, "cat /proc/sys/kernel/random/boot_id");
     }
     assertThat(boot.exits(0).text()).isNotEqualTo(earlier);
   }
 
-  Said inContainer(String node, String container, String command) {
+  CommandResult inContainer(String node, String container, String command) {
     return program.on(node, "lxc-attach --name " + container + " -- sh -c '" + command + "'");
   }
 

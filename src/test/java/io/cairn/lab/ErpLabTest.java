@@ -2,7 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.lab.Program.Said;
+import io.cairn.lab.Program.CommandResult;
 import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,7 +81,7 @@ class ErpLabTest {
         freshNodes();
       }
     }
-    Said applied = erp.applyOnceTheNodesAreFree();
+    CommandResult applied = erp.applyOnceTheNodesAreFree();
     assertThat(applied.exit()).as(applied.text()).isZero();
     theEnd();
   }
@@ -218,7 +218,7 @@ class ErpLabTest {
     theEnd();
   }
 
-  private static void bothSidesAreKnown(Said resolve) {
+  private static void bothSidesAreKnown(CommandResult resolve) {
     assertThat(resolve.exits(1).text())
         .containsPattern("last written: 20\\d\\d-.*(?s:.*)last written: 20\\d\\d-")
         .contains("lost the other node at");

@@ -10,7 +10,7 @@ import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.machine.VmEngine;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.NodeName;
-import io.cairn.lab.Program.Said;
+import io.cairn.lab.Program.CommandResult;
 import io.cairn.shell.Reply;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +59,7 @@ final class LibvirtNode implements AutoCloseable {
   }
 
   /** Runs that shell as root. */
-  Said run(String script) {
+  CommandResult run(String script) {
     return shell.run(
         List.of(
             "nsenter",
@@ -81,7 +81,7 @@ final class LibvirtNode implements AutoCloseable {
         stack.node(NAME.text()).disk("/dev/vdb", "16G").mount("/srv/vms", "/dev/vdb", "ext4", "rw");
     facts.link("/dev/disk/by-id/virtio-vms", "/dev/vdb");
     for (Probe probe : ENGINE.probes(stack.context().cluster(), NAME)) {
-      Said said = run(probe.script());
+      CommandResult said = run(probe.script());
       facts.reply(probe.name(), new Reply(said.exit(), said.text(), ""));
     }
     return stack.context();

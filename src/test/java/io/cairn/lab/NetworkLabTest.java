@@ -60,7 +60,7 @@ class NetworkLabTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"debian/12", "debian/13"})
-  void theFormerNetworkIsBackAfterALossOfPower(String system)
+  void thePreviousNetworkIsBackAfterALossOfPower(String system)
       throws IOException, InterruptedException {
     Program program = Program.ofCopy("src/test/resources/lab/network.yaml", "debian/13", system);
     program.cairn("lab", "down").exits(0);

@@ -62,7 +62,7 @@ class NetworkdLabTest {
     "12, bookworm, alone",
     "13, trixie, alone"
   })
-  void theFormerNetworkIsBackUnlessConfirmed(String version, String suite, String kind)
+  void thePreviousNetworkIsBackUnlessConfirmed(String version, String suite, String kind)
       throws IOException, InterruptedException {
     Program program =
         Program.ofCopy("src/test/resources/lab/network.yaml", "debian/13", "debian/" + version);

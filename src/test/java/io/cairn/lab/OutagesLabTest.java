@@ -3,7 +3,7 @@ package io.cairn.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.failover.KernelTrace;
-import io.cairn.lab.Program.Said;
+import io.cairn.lab.Program.CommandResult;
 import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -126,7 +126,7 @@ class OutagesLabTest {
         "--lab");
     program.on("db2", "crm_resource --wait && drbdadm role r0 | grep ^Secondary/").exits(0);
     power("on", "db1");
-    Said healthy =
+    CommandResult healthy =
         program.cairnUntil(said -> said.text().startsWith("ha: healthy"), "status", "--lab");
     String active =
         program.on("db1", "drbdadm role r0").text().startsWith("Primary") ? "db1" : "db2";

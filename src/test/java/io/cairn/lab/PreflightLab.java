@@ -2,7 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.lab.Program.Said;
+import io.cairn.lab.Program.CommandResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -79,7 +79,7 @@ final class PreflightLab {
   }
 
   /** Runs a script on a lab VM, over a connection that is kept for the next one. */
-  Said on(String node, String script) {
+  CommandResult on(String node, String script) {
     List<String> argv = new ArrayList<>(List.of("ssh", "-F", labFile("ssh_config").toString()));
     // of the connection that is kept, nothing may hold on to the output of the command
     argv.addAll(List.of("-o", "ControlMaster=auto", "-o", "ControlPersist=600"));
@@ -99,11 +99,11 @@ final class PreflightLab {
   }
 
   private void onEach(List<String> nodes, String script) {
-    List<Future<Said>> said = new ArrayList<>();
+    List<Future<CommandResult>> said = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       nodes.forEach(node -> said.add(threads.submit(() -> on(node, script))));
     }
-    for (Future<Said> one : said) {
+    for (Future<CommandResult> one : said) {
       try {
         one.get().exits(0);
       } catch (ExecutionException e) {
@@ -118,7 +118,7 @@ final class PreflightLab {
   /** {@code apply} says all that, ends with 1, and leaves these nodes as they were. */
   void isRefused(Program changed, List<String> nodes, String... words) {
     remember(nodes);
-    Said said = changed.cairn("apply", "--lab", "--yes").exits(1);
+    CommandResult said = changed.cairn("apply", "--lab", "--yes").exits(1);
     isClear(said, words);
     assertThat(said.text()).contains("nothing was changed");
     isAsBefore(nodes);
@@ -129,7 +129,7 @@ final class PreflightLab {
   }
 
   /** It says all that, and does not speak of itself. */
-  static void isClear(Said said, String... words) {
+  static void isClear(CommandResult said, String... words) {
     assertThat(said.text().replaceAll("\\s+", " "))
         .contains(words)
         .doesNotContain("bug in Cairn", "Exception");

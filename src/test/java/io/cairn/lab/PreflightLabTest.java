@@ -2,7 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.lab.Program.Said;
+import io.cairn.lab.Program.CommandResult;
 import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -135,7 +135,7 @@ class PreflightLabTest {
         },
         () -> {
           preflight.remember(List.of("left"));
-          Said said = preflight.program.cairn("apply", "--lab", "--yes").exits(1);
+          CommandResult said = preflight.program.cairn("apply", "--lab", "--yes").exits(1);
           PreflightLab.isClear(
               said,
               "error NODE-14: Host key changed right: its host key has changed (now SHA256:",
@@ -241,7 +241,7 @@ class PreflightLabTest {
               "apt-get update && apt-cache policy psmisc");
           preflight.on("right", "rm /var/lib/apt/lists/none_Packages").exits(0);
           preflight.remember(PreflightLab.NODES);
-          Said said = preflight.program.cairn("apply", "--lab", "--yes").exits(1);
+          CommandResult said = preflight.program.cairn("apply", "--lab", "--yes").exits(1);
           PreflightLab.isClear(
               said,
               "failed right: Install psmisc",
@@ -294,7 +294,7 @@ class PreflightLabTest {
   void addressNotInItsNetwork() {
     Program other =
         preflight.with(text -> text.replace("address: 10.7.254.2", "address: 10.7.253.2"));
-    Said said = other.cairn("apply", "--lab", "--yes").exits(1);
+    CommandResult said = other.cairn("apply", "--lab", "--yes").exits(1);
     PreflightLab.isClear(said, "10.7.253.2", "nothing was done");
   }
 
@@ -401,7 +401,7 @@ class PreflightLabTest {
             cp /etc/hosts /root/hosts.changed
             systemctl stop chrony""")
         .exits(0);
-    Said plan = preflight.program.cairn("plan", "--lab").exits(2);
+    CommandResult plan = preflight.program.cairn("plan", "--lab").exits(2);
     PreflightLab.isClear(plan, "Add all nodes to /etc/hosts", "Start chrony");
     preflight.program.cairn("apply", "--lab", "--yes").exits(0);
     preflight

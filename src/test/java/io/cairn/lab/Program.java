@@ -61,9 +61,9 @@ public final class Program {
    *
    * @param text both outputs, as a person sees them
    */
-  public record Said(List<String> command, int exit, String text, Duration took) {
+  public record CommandResult(List<String> command, int exit, String text, Duration took) {
     /** Fails with everything that was said, unless it exited with that code. */
-    public Said exits(int expected) {
+    public CommandResult exits(int expected) {
       if (exit != expected) {
         throw new AssertionError(
             String.join(" ", command)
@@ -95,7 +95,7 @@ public final class Program {
   }
 
   /** Runs {@code cairn COMMAND... -f FILE}. */
-  public Said cairn(String... command) {
+  public CommandResult cairn(String... command) {
     return run(commandLine(command));
   }
 
@@ -108,7 +108,7 @@ public final class Program {
   }
 
   /** Runs {@code cairn COMMAND... -f FILE} at a terminal where somebody types that. */
-  Said typing(String keys, String... command) {
+  CommandResult typing(String keys, String... command) {
     return run(atTerminal(keys, commandLine(command)));
   }
 
@@ -122,7 +122,7 @@ public final class Program {
    * Runs {@code cairn COMMAND... -f FILE} until it is answered so, within the time limit. Every
    * question takes processor time of the nodes from what is waited for, hence the pause.
    */
-  Said cairnUntil(Predicate<Said> answered, String... command) {
+  CommandResult cairnUntil(Predicate<CommandResult> answered, String... command) {
     return until(answered, () -> cairn(command));
   }
 
@@ -146,7 +146,7 @@ public final class Program {
   }
 
   /** Runs a shell script on a lab VM. */
-  public Said on(String node, String script) {
+  public CommandResult on(String node, String script) {
     return run(List.of("./cairn", "lab", "ssh", "-f", file, node, script));
   }
 
@@ -161,7 +161,7 @@ public final class Program {
   }
 
   /** Runs any command. */
-  public Said run(List<String> argv) {
+  public CommandResult run(List<String> argv) {
     System.out.println("$ " + String.join(" ", argv));
     long begun = System.nanoTime();
     try {
@@ -176,7 +176,7 @@ public final class Program {
       Files.delete(output);
       System.out.printf(
           "%s[exit %d after %.1f s]%n", text, process.exitValue(), took.toMillis() / 1000.0);
-      return new Said(argv, process.exitValue(), text, took);
+      return new CommandResult(argv, process.exitValue(), text, took);
     } catch (IOException e) {
       throw new AssertionError(e);
     } catch (InterruptedException e) {

@@ -232,7 +232,7 @@ final class ReferenceScenarios {
   /** Cuts the server's power while wrk requests the page from that web head. */
   private static void losesUnderLoad(ReferenceSystem lab, String server, String head) {
     lab.on(head, "apt-get install --yes --quiet --no-install-recommends wrk");
-    CompletableFuture<Program.Said> load =
+    CompletableFuture<Program.CommandResult> load =
         CompletableFuture.supplyAsync(
             () ->
                 lab.program()

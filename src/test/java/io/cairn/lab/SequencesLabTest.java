@@ -88,7 +88,7 @@ class SequencesLabTest {
   @AfterEach
   void drbdHasBehavedAsTheModelSays() {
     for (String node : List.of("db1", "db2")) {
-      Program.Said log = program.on(node, KernelTrace.COMMAND);
+      Program.CommandResult log = program.on(node, KernelTrace.COMMAND);
       // db2 is on at the end of every scenario
       if (log.exit() == 0 || node.equals("db2")) {
         KernelTrace.check(log.exits(0).text());

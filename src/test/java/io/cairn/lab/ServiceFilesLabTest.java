@@ -158,7 +158,7 @@ class ServiceFilesLabTest {
     clientGets(PAGE, "two db1 " + SECRET);
     String stop =
         "systemctl stop nginx; timeout 15 sh -c 'while ip address | grep -q 10.1.0.31/; do sleep 1; done'";
-    Program.Said left = program.on("db1", stop);
+    Program.CommandResult left = program.on("db1", stop);
     clientGets(PAGE, "two db2 " + SECRET);
     program.on("db1", "systemctl start nginx").exits(0);
     clientGets(PAGE, "two db1 " + SECRET);
@@ -240,7 +240,7 @@ class ServiceFilesLabTest {
     return new Program(Path.of("").toAbsolutePath(), FILE.toString(), Duration.ofMinutes(minutes));
   }
 
-  private Program.Said apply() {
+  private Program.CommandResult apply() {
     return program.cairn("apply", "--yes", "--lab");
   }
 

@@ -44,7 +44,7 @@ final class Desk implements AutoCloseable {
 
   void answer(Answer answer) throws IOException {
     switch (answer) {
-      case Answer.Said(int exit, String said, String complained) -> {
+      case Answer.CommandResult(int exit, String said, String complained) -> {
         if (!said.isEmpty()) {
           tell('o', said);
         }

@@ -58,15 +58,15 @@ final class Draw {
 
   /** With one more stack on new disks. */
   Sketch stack(Sketch before) {
-    String ground = fresh("d");
-    Sketch sketch = ground(before, ground, isOneOf(4) ? size(320, 480) : size(136, 240));
-    String top = device(sketch, ground);
+    String backing = fresh("d");
+    Sketch sketch = backing(before, backing, isOneOf(4) ? size(320, 480) : size(136, 240));
+    String top = device(sketch, backing);
     boolean isReplicated = sketch.nodes().size() > 1 && !isOneOf(4);
     if (isOneOf(2)) {
       String fast = isOneOf(2) ? fresh("f") : "";
       List<String> over = new ArrayList<>(List.of(top));
       if (!fast.isEmpty()) {
-        sketch = ground(sketch, fast, 128);
+        sketch = backing(sketch, fast, 128);
         over.add(device(sketch, fast));
       }
       String group = fresh("g");
@@ -80,7 +80,7 @@ final class Draw {
     return isReplicated ? replicated(sketch, top) : used(sketch, top);
   }
 
-  private Sketch ground(Sketch before, String disk, int size) {
+  private Sketch backing(Sketch before, String disk, int size) {
     if (isOneOf(3)) {
       return before
           .withDisk(disk + "a", size)

@@ -29,7 +29,7 @@ final class LvmGroupTools {
 
   /** It ends so; what it warned of stands before. */
   static Answer answer(int exit, List<String> warnings, String said) {
-    return new Answer.Said(
+    return new Answer.CommandResult(
         exit,
         "",
         (warnings.isEmpty() ? "" : String.join("\n", warnings) + "\n")

@@ -47,7 +47,8 @@ final class LvmReports {
             : chosen.stream()
                 .map(row -> columns.stream().map(row).collect(Collectors.joining(" ", "  ", "\n")))
                 .collect(Collectors.joining());
-    return new Answer.Said(0, out, warnings.isEmpty() ? "" : String.join("\n", warnings) + "\n");
+    return new Answer.CommandResult(
+        0, out, warnings.isEmpty() ? "" : String.join("\n", warnings) + "\n");
   }
 
   private static String json(String kind, List<String> columns, List<Row> rows) {

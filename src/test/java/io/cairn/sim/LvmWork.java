@@ -30,8 +30,9 @@ final class LvmWork {
   }
 
   static Answer withWarnings(Answer answer, List<String> warnings) {
-    return answer instanceof Answer.Said(int exit, String out, String err) && !warnings.isEmpty()
-        ? new Answer.Said(exit, out, String.join("\n", warnings) + "\n" + err)
+    return answer instanceof Answer.CommandResult(int exit, String out, String err)
+            && !warnings.isEmpty()
+        ? new Answer.CommandResult(exit, out, String.join("\n", warnings) + "\n" + err)
         : answer;
   }
 

@@ -115,7 +115,7 @@ final class PackageTools {
                 .replace("\\n", "\n"));
       }
     }
-    return new Answer.Said(
+    return new Answer.CommandResult(
         missing ? 1 : 0, out.toString(), missing ? "dpkg-query: no packages found\n" : "");
   }
 

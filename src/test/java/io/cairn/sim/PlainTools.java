@@ -104,7 +104,7 @@ final class PlainTools {
               out::append,
               () -> err.append("modinfo: ERROR: Module ").append(module).append(" not found.\n"));
     }
-    return new Answer.Said(err.isEmpty() ? 0 : 1, out.toString(), err.toString());
+    return new Answer.CommandResult(err.isEmpty() ? 0 : 1, out.toString(), err.toString());
   }
 
   private static String about(Call call, Optional<String> field, String file, String version) {

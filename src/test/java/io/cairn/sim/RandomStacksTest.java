@@ -17,6 +17,6 @@ final class RandomStacksTest {
 
   @Test
   void convergesWhateverIsChangedAndWhateverBreaks() {
-    Seeds.forEach(Integer.getInteger("cairn.seeds", FEW), DrawnLife::live);
+    Seeds.forEach(Integer.getInteger("cairn.seeds", FEW), RandomScenario::live);
   }
 }

@@ -102,7 +102,8 @@ final class ServiceTools {
     StringBuilder said = new StringBuilder();
     units.forEach(unit -> said.append(systemd.state(unit).word).append('\n'));
     boolean active = units.stream().anyMatch(systemd::isActive);
-    return new Answer.Said(active ? 0 : 3, words.has("--quiet", "-q") ? "" : said.toString(), "");
+    return new Answer.CommandResult(
+        active ? 0 : 3, words.has("--quiet", "-q") ? "" : said.toString(), "");
   }
 
   private static Answer isEnabled(Server server, Systemd systemd, String unit) {
@@ -115,7 +116,7 @@ final class ServiceTools {
       return Answer.line("static");
     }
     boolean enabled = targets.stream().allMatch(target -> isLink(server, wants(target, unit)));
-    return new Answer.Said(enabled ? 0 : 1, enabled ? "enabled\n" : "disabled\n", "");
+    return new Answer.CommandResult(enabled ? 0 : 1, enabled ? "enabled\n" : "disabled\n", "");
   }
 
   /** Of units that are loaded or have a file, as with --all --plain --no-legend. */
@@ -174,7 +175,7 @@ final class ServiceTools {
 
   private static String fileState(Server server, Systemd systemd, String unit) {
     return systemd.unit(unit).isPresent()
-            && isEnabled(server, systemd, unit) instanceof Answer.Said(_, var word, _)
+            && isEnabled(server, systemd, unit) instanceof Answer.CommandResult(_, var word, _)
         ? word.strip()
         : "";
   }

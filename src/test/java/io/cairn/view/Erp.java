@@ -109,7 +109,7 @@ public final class Erp {
     return new LayerName(name);
   }
 
-  public static Below.Ground on(String layer) {
+  public static Below.Backing on(String layer) {
     return new Below.OnLayer(layer(layer));
   }
 

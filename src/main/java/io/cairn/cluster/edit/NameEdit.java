@@ -44,7 +44,7 @@ public final class NameEdit {
   private String of(Draft draft) {
     replace(draft.file().fields("layers").orElseThrow().spot(from), to);
     draft.layers().values().forEach(this::references);
-    formerName(draft.layer(from));
+    previousName(draft.layer(from));
     StringBuilder edited = new StringBuilder();
     int done = 0;
     for (Map.Entry<Integer, Map.Entry<Integer, String>> edit : edits.entrySet()) {
@@ -75,7 +75,7 @@ public final class NameEdit {
    * Inserts {@code was} after the type: on the same line in flow style, on a new line in block
    * style.
    */
-  private void formerName(Value.Fields layer) {
+  private void previousName(Value.Fields layer) {
     Optional<Value.Word> was = layer.word("was");
     if (was.isPresent()) {
       replace(was.get().at(), from);

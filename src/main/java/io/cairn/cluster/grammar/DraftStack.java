@@ -153,18 +153,18 @@ public record DraftStack(
   /** The nodes that have all the lower layers; a disk may be on any node. */
   private static Optional<List<String>> common(
       Draft draft,
-      List<Value.Word> grounds,
+      List<Value.Word> backings,
       Map<String, Integer> inFile,
       Map<String, List<String>> known) {
     boolean told =
         draft.knows("nodes")
-            && grounds.stream()
+            && backings.stream()
                 .allMatch(over -> Draft.isDisk(over) || known.containsKey(over.text()));
     if (!told) {
       return Optional.empty();
     }
     Optional<Set<String>> common = Optional.empty();
-    for (Value.Word over : grounds) {
+    for (Value.Word over : backings) {
       if (!Draft.isDisk(over)) {
         Set<String> there = new LinkedHashSet<>(known.getOrDefault(over.text(), List.of()));
         common.ifPresent(there::retainAll);

@@ -74,16 +74,16 @@ public final class FieldValues {
 
   private static Below.Local local(Value value) {
     return switch (value) {
-      case Value.Word word -> ground(word);
-      case Value.Words(var _, var all) when all.size() == 1 -> ground(all.getFirst());
+      case Value.Word word -> backing(word);
+      case Value.Words(var _, var all) when all.size() == 1 -> backing(all.getFirst());
       case Value.Words(var _, var all) ->
-          new Below.Several(all.stream().map(FieldValues::ground).toList());
+          new Below.Several(all.stream().map(FieldValues::backing).toList());
       case Value.Fields _, Value.Several _ ->
           throw new IllegalStateException("This is a bug in Cairn: nested over");
     };
   }
 
-  private static Below.Ground ground(Value.Word over) {
+  private static Below.Backing backing(Value.Word over) {
     return Draft.isDisk(over)
         ? new Below.OnDisk(new DevicePath(over.text()))
         : new Below.OnLayer(new LayerName(over.text()));

@@ -12,7 +12,7 @@ import java.util.List;
  * @param word its stable identifier, as in JSON output; see also {@link #spellings}
  * @param offers what it provides to the layers over it
  * @param allowedBelow the kinds that its {@code over} may name
- * @param ground the reason why other kinds are refused
+ * @param backingReason the reason why other kinds are refused
  * @param page its reference page
  * @param maker the factory for its layers
  */
@@ -20,7 +20,7 @@ public record LayerType(
     String word,
     ProvidedKind offers,
     List<ProvidedKind> allowedBelow,
-    String ground,
+    String backingReason,
     Form form,
     LayerPage page,
     Maker maker) {

@@ -33,7 +33,7 @@ final class PageWriter {
 
   private static String layer(LayerType type) {
     LayerPage page = type.page();
-    String ground = Problems.anyOf(type.allowedBelow().stream().map(ProvidedKind::noun).toList());
+    String backing = Problems.anyOf(type.allowedBelow().stream().map(ProvidedKind::noun).toList());
     return MADE
         + "# "
         + page.title()
@@ -42,7 +42,7 @@ final class PageWriter {
         + "`\n\n"
         + page.about()
         + "\n\n`over` can name "
-        + ground
+        + backing
         + ".\n\n## Example\n\n"
         + code("layers:\n" + page.example().indent(2))
         + "\n## Keys\n\n"

@@ -92,8 +92,8 @@ final class ArrayChecks {
   private void oneReplica(String name) {
     Value.Fields layer = draft.layer(name);
     ProvidedKind offer = Draft.type(layer).offers();
-    List<Value.Word> grounds = Draft.over(layer);
-    for (Value.Word over : grounds) {
+    List<Value.Word> backings = Draft.over(layer);
+    for (Value.Word over : backings) {
       String replica = Draft.isDisk(over) ? null : stack.replicas().get(over.text());
       if (replica == null
           || !StackChecks.fits(draft, layer, over)
@@ -103,7 +103,7 @@ final class ArrayChecks {
       if (offer == ProvidedKind.REPLICA || offer == ProvidedKind.ARRAY) {
         problems.add(
             problems
-                .at(ProblemCode.WRONG_GROUND, over.at())
+                .at(ProblemCode.WRONG_BACKING, over.at())
                 .saw(
                     Draft.type(layer).word()
                         + " over '"
@@ -117,7 +117,7 @@ final class ArrayChecks {
       } else if (isOneOfSeveral(layer)
           && offer != ProvidedKind.MACHINE // VmDiskChecks
           && !isServiceOverResources(name)
-          && !(offer == ProvidedKind.SERVICE && areOver(replica, grounds))) {
+          && !(offer == ProvidedKind.SERVICE && areOver(replica, backings))) {
         problems.add(
             problems
                 .at(ProblemCode.MIXED_REPLICA, over.at())
@@ -137,8 +137,8 @@ final class ArrayChecks {
             .allMatch(over -> stack.replicas().containsKey(over.text()));
   }
 
-  private boolean areOver(String replica, List<Value.Word> grounds) {
-    return grounds.stream().allMatch(over -> replica.equals(stack.replicas().get(over.text())));
+  private boolean areOver(String replica, List<Value.Word> backings) {
+    return backings.stream().allMatch(over -> replica.equals(stack.replicas().get(over.text())));
   }
 
   private static boolean isOneOfSeveral(Value.Fields layer) {

@@ -126,7 +126,7 @@ record BackupChecks(Draft draft, DraftStack stack, Problems problems) {
         && !isLeftOut(over.text())) {
       problems.add(
           problems
-              .at(ProblemCode.WRONG_GROUND, over.at())
+              .at(ProblemCode.WRONG_BACKING, over.at())
               .saw("a service over the volume '" + over.text() + "', which is to be backed up", "")
               .because("Cairn cannot back up a volume that a service uses as a block device.")
               .correct(

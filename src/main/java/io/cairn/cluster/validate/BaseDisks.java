@@ -30,8 +30,8 @@ final class BaseDisks {
   }
 
   /** The whole disks below those entries of {@code over}. */
-  Set<String> of(List<Value.Word> grounds) {
-    return grounds.stream()
+  Set<String> of(List<Value.Word> backings) {
+    return backings.stream()
         .flatMap(over -> of(over).stream())
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }

@@ -44,9 +44,9 @@ final class ContainerChecks {
 
   private void once(String name, Value.Fields layer) {
     List<String> nodes = stack.nodesOf(name).orElse(List.of());
-    boolean grounded =
+    boolean isBacked =
         Draft.over(layer).stream().allMatch(over -> StackChecks.fits(draft, layer, over));
-    if (grounded
+    if (isBacked
         && !Draft.over(layer).isEmpty()
         && nodes.size() > 1
         && !isShared(name)

@@ -81,10 +81,12 @@ final class DeclaredSizes {
         .map(sizes -> level.capacity(sizes));
   }
 
-  private Optional<List<Size>> all(List<Value.Word> grounds) {
+  private Optional<List<Size>> all(List<Value.Word> backings) {
     List<Size> sizes = new ArrayList<>();
-    grounds.forEach(over -> of(over).ifPresent(sizes::add));
-    return sizes.isEmpty() || sizes.size() < grounds.size() ? Optional.empty() : Optional.of(sizes);
+    backings.forEach(over -> of(over).ifPresent(sizes::add));
+    return sizes.isEmpty() || sizes.size() < backings.size()
+        ? Optional.empty()
+        : Optional.of(sizes);
   }
 
   private void group(String name, Value.Fields layer, DraftStack stack) {

@@ -63,7 +63,7 @@ final class ExportChecks {
         || !stack.replicas().containsKey(storage.getFirst())) {
       problems.add(
           problems
-              .at(ProblemCode.EXPORT_GROUND, layer.spot("over"))
+              .at(ProblemCode.EXPORT_BACKING, layer.spot("over"))
               .saw(
                   "'" + name + "' over " + String.join(", ", DraftStack.lower(draft, name)),
                   "its storage on a DRBD resource and one floating IP, as in [data, ip]")

@@ -32,7 +32,7 @@ final class NameChecks {
     draft.layers().values().forEach(this::layer);
     draft.networks().values().forEach(this::network);
     draft.file().fields("ups").flatMap(ups -> ups.word("node")).ifPresent(this::node);
-    formerNames();
+    previousNames();
     for (String part : new String[] {"nodes", "networks", "layers"}) {
       draft.file().fields(part).ifPresent(this::caseOnly);
     }
@@ -75,7 +75,7 @@ final class NameChecks {
   }
 
   /** A previous name ({@code was}) must be unique, and not any layer's current name. */
-  private void formerNames() {
+  private void previousNames() {
     Map<String, String> seen = new HashMap<>();
     draft
         .layers()

@@ -40,7 +40,7 @@ final class StackChecks {
         .layers()
         .forEach(
             (name, layer) -> {
-              ground(name, layer);
+              backing(name, layer);
               nodes(name, layer);
               name(name, layer);
             });
@@ -91,7 +91,7 @@ final class StackChecks {
         problems.at(ProblemCode.CYCLE, over.at()).saw(shown, "a stack that ends on a disk"));
   }
 
-  private void ground(String name, Value.Fields layer) {
+  private void backing(String name, Value.Fields layer) {
     LayerType type = Draft.type(layer);
     List<String> nouns = type.allowedBelow().stream().map(ProvidedKind::noun).toList();
     for (Value.Word over : Draft.over(layer)) {
@@ -103,9 +103,9 @@ final class StackChecks {
             Draft.isDisk(over) ? "a disk" : "'" + over.text() + "', " + offer.get().noun();
         problems.add(
             problems
-                .at(ProblemCode.WRONG_GROUND, over.at())
+                .at(ProblemCode.WRONG_BACKING, over.at())
                 .saw(type.preferredSpelling() + " over " + what, Problems.anyOf(nouns))
-                .because(type.ground())
+                .because(type.backingReason())
                 .correct(
                     StackedResourceSyntax.isReplica(draft, over)
                             && type.offers() == ProvidedKind.REPLICA

@@ -73,8 +73,8 @@ record SnapshotSpace(Context context, Backup backup, NodeName node) {
   private Stream<Layer> below(Layer layer) {
     return context.cluster().allBelow(layer, node).stream()
         .flatMap(
-            ground ->
-                ground instanceof Below.OnLayer(var name)
+            backing ->
+                backing instanceof Below.OnLayer(var name)
                     ? Stream.of(context.cluster().layer(name))
                     : Stream.of());
   }

@@ -90,7 +90,7 @@ public final class ExportEngine implements Activatable, Workload, Monitored {
   @Override
   public List<Step> plan(Context context) {
     List<Step> steps =
-        new ArrayList<>(context.onEachNode(node -> FormerServers.steps(node, context)));
+        new ArrayList<>(context.onEachNode(node -> ObsoleteServers.steps(node, context)));
     for (ExportServer server : ExportServer.all(context.cluster())) {
       for (NodeName node : server.nodes()) {
         context

@@ -103,7 +103,7 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
 
   private void guardSessions(Step.Builder step) {
     IdentityChange.on(node, server, context)
-        .forEach(change -> change.formerLayer().map(this::hasNoSession).ifPresent(step::guard));
+        .forEach(change -> change.previousLayer().map(this::hasNoSession).ifPresent(step::guard));
   }
 
   private Guard hasNoSession(LayerName target) {
@@ -174,7 +174,7 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
             NodeCondition.NETWORK.on(node),
             configured(),
             secretsCopied(),
-            FormerServers.removed(node))
+            ObsoleteServers.removed(node))
         .needs(server.below().stream().map(lower -> Condition.active(lower.name(), node)).toList());
   }
 

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
  * A change after which the clients of an export would not find the same data under the same name.
  *
  * @param words the change, for the plan
- * @param formerLayer the layer of an iSCSI target in the node's configuration; empty for NFS
+ * @param previousLayer the layer of an iSCSI target in the node's configuration; empty for NFS
  */
-record IdentityChange(Layer.Export export, String words, Optional<LayerName> formerLayer) {
+record IdentityChange(Layer.Export export, String words, Optional<LayerName> previousLayer) {
   /** A line of the installed script; see {@link IscsiServer#arguments}. */
   private static final Pattern TARGET =
       Pattern.compile("(?m)^ *\"\\$1\" (\\S+) (\\S+) (\\S+) (\\S+) .* # layer ");
@@ -123,7 +123,7 @@ record IdentityChange(Layer.Export export, String words, Optional<LayerName> for
 
   /** An error if an initiator is logged in. */
   Optional<Finding> refusal(NodeName node, ExportFacts seen) {
-    return formerLayer
+    return previousLayer
         .map(seen::initiators)
         .filter(initiators -> !initiators.isEmpty())
         .map(

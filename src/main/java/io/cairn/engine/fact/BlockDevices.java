@@ -37,11 +37,11 @@ public final class BlockDevices {
   /**
    * The same devices, with volumes that are not renamed yet also listed under their future paths.
    */
-  public BlockDevices withNewNames(FormerNames names) {
+  public BlockDevices withNewNames(PreviousNames names) {
     Map<String, String> links = new HashMap<>(aliases);
-    for (FormerNames.Former former : names.all()) {
-      if (at(former.to()).isEmpty() && at(former.from()).isPresent()) {
-        links.put(former.to().text(), node(former.from().text()));
+    for (PreviousNames.Rename rename : names.all()) {
+      if (at(rename.to()).isEmpty() && at(rename.from()).isPresent()) {
+        links.put(rename.to().text(), node(rename.from().text()));
       }
     }
     return links.size() == aliases.size() ? this : new BlockDevices(devices, links);

@@ -73,8 +73,8 @@ public final class DeviceNames {
                     : Optional.of(lower.name()));
   }
 
-  private static Optional<Layer> layer(Below.Ground ground, Cluster cluster) {
-    return switch (ground) {
+  private static Optional<Layer> layer(Below.Backing backing, Cluster cluster) {
+    return switch (backing) {
       case Below.OnLayer(var name) -> Optional.of(cluster.layer(name));
       case Below.OnDisk _ -> Optional.empty();
     };

@@ -22,13 +22,13 @@ public final class NodeFacts {
   private final BlockDevices blocks;
   private final Mounts mounts;
   private final Map<String, Reply> replies;
-  private final FormerNames formerNames;
+  private final PreviousNames previousNames;
   private final SortedMap<String, String> unanswered;
   private final Memoized derived = new Memoized();
 
   public NodeFacts(
       SystemFacts system, BlockDevices blocks, Mounts mounts, Map<String, Reply> replies) {
-    this(system, blocks, mounts, replies, FormerNames.NONE);
+    this(system, blocks, mounts, replies, PreviousNames.NONE);
   }
 
   /** The facts of a node on which the file renames some volumes. */
@@ -37,12 +37,12 @@ public final class NodeFacts {
       BlockDevices blocks,
       Mounts mounts,
       Map<String, Reply> replies,
-      FormerNames formerNames) {
+      PreviousNames previousNames) {
     this.system = system;
-    this.blocks = blocks.withNewNames(formerNames);
+    this.blocks = blocks.withNewNames(previousNames);
     this.mounts = mounts;
     this.replies = Map.copyOf(replies);
-    this.formerNames = formerNames;
+    this.previousNames = previousNames;
     this.unanswered = Collections.emptySortedMap();
   }
 
@@ -51,7 +51,7 @@ public final class NodeFacts {
     this.blocks = facts.blocks;
     this.mounts = facts.mounts;
     this.replies = facts.replies;
-    this.formerNames = facts.formerNames;
+    this.previousNames = facts.previousNames;
     this.unanswered = Collections.unmodifiableSortedMap(new TreeMap<>(unanswered));
   }
 
@@ -84,8 +84,8 @@ public final class NodeFacts {
   }
 
   /** The former names that volumes may still have on the node. */
-  public FormerNames formerNames() {
-    return formerNames;
+  public PreviousNames previousNames() {
+    return previousNames;
   }
 
   /** Every probe's answer by its name. */
@@ -115,12 +115,12 @@ public final class NodeFacts {
         && mounts.equals(facts.mounts)
         && replies.equals(facts.replies)
         && unanswered.equals(facts.unanswered)
-        && formerNames.equals(facts.formerNames);
+        && previousNames.equals(facts.previousNames);
   }
 
   @Override
   public int hashCode() {
-    return Objects.hash(system, blocks, mounts, replies, unanswered, formerNames);
+    return Objects.hash(system, blocks, mounts, replies, unanswered, previousNames);
   }
 
   @Override

@@ -96,21 +96,21 @@ public record Probe(
   }
 
   /** Like {@link #wordBelow}, for one of several backings of a layer. */
-  public static String word(Below.Ground ground, NodeName node, Cluster cluster) {
-    String path = Shell.quote(path(ground, node, cluster));
-    return FormerNames.on(node, cluster).all().stream()
-        .filter(former -> Shell.quote(former.to().text()).equals(path))
+  public static String word(Below.Backing backing, NodeName node, Cluster cluster) {
+    String path = Shell.quote(path(backing, node, cluster));
+    return PreviousNames.on(node, cluster).all().stream()
+        .filter(previous -> Shell.quote(previous.to().text()).equals(path))
         .findFirst()
         .map(
-            former ->
+            previous ->
                 "$(if [ ! -b %1$s ] && [ -b %2$s ]; then echo %2$s; else echo %1$s; fi)"
-                    .formatted(path, Shell.quote(former.from().text())))
+                    .formatted(path, Shell.quote(previous.from().text())))
         .orElse(path);
   }
 
   /** Like {@link #pathBelow}, for one of several backings of a layer. */
-  public static String path(Below.Ground ground, NodeName node, Cluster cluster) {
-    return switch (ground) {
+  public static String path(Below.Backing backing, NodeName node, Cluster cluster) {
+    return switch (backing) {
       case Below.OnDisk(var path) -> path.text();
       case Below.OnLayer(var lower) ->
           DeviceNames.of(cluster.layer(lower), node, cluster).map(DevicePath::text).orElse("");

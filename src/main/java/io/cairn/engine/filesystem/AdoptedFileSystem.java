@@ -12,9 +12,9 @@ import java.util.Optional;
  * A file system that Cairn did not create, and that is mounted as declared. The hand-over gives it
  * the layer's label, by which Cairn recognizes it from then on.
  *
- * @param formerLabel an empty string if it has none
+ * @param previousLabel an empty string if it has none
  */
-public record AdoptedFileSystem(Layer.FileSystem layer, DevicePath device, String formerLabel) {
+public record AdoptedFileSystem(Layer.FileSystem layer, DevicePath device, String previousLabel) {
   /** Empty unless a hand-over has to label the layer's file system on that node. */
   public static Optional<AdoptedFileSystem> of(
       Layer.FileSystem layer, NodeName node, Context context) {

@@ -36,9 +36,9 @@ record RedeclaredFileSystem(
         && facts.content(path).orElseThrow() instanceof DeviceSignature.Holds holds
         && holds.type().equals(layer.format().word())) {
       List<String> mounts = mountPoints(device.get());
-      Optional<String> former = formerName(holds);
-      former.ifPresent(name -> findings.add(named(name, path, holds, mounts)));
-      if ((former.isPresent() || FileSystemRules.isOurs(holds, layer))
+      Optional<String> previous = previousName(holds);
+      previous.ifPresent(name -> findings.add(named(name, path, holds, mounts)));
+      if ((previous.isPresent() || FileSystemRules.isOurs(holds, layer))
           && !mounts.isEmpty()
           && !mounts.contains(layer.mount())) {
         findings.add(mountedElsewhere(mounts.getFirst(), path));
@@ -58,7 +58,7 @@ record RedeclaredFileSystem(
    * Recognized by its mount unit, or by a backing device that Cairn created; on a plain disk a
    * label proves nothing.
    */
-  private Optional<String> formerName(DeviceSignature.Holds holds) {
+  private Optional<String> previousName(DeviceSignature.Holds holds) {
     Optional<String> label = holds.label().filter(it -> !it.equals(Label.of(layer)));
     Optional<String> unit =
         facts
@@ -78,14 +78,14 @@ record RedeclaredFileSystem(
   }
 
   private Finding named(
-      String former, DevicePath device, DeviceSignature.Holds holds, List<String> at) {
+      String previous, DevicePath device, DeviceSignature.Holds holds, List<String> at) {
     Finding finding =
         Finding.error(Code.FS_OTHER_NAME)
             .at(Location.on(node, device))
             .saw(holds.inWords(), layer.format().word() + " labelled " + Label.of(layer));
-    return isAnother(former)
+    return isAnother(previous)
         ? finding.because(
-            "The file also has a layer " + former + ": the two may have been swapped.",
+            "The file also has a layer " + previous + ": the two may have been swapped.",
             "Compare the devices declared for both layers with their contents, on "
                 + node
                 + ":\n  lsblk --fs "
@@ -94,7 +94,7 @@ record RedeclaredFileSystem(
             "A file system is identified by its label, which does not change when the layer"
                 + " is renamed.",
             "Rename the layer back to "
-                + former
+                + previous
                 + ". Or relabel the file system and apply; on "
                 + node
                 + ":\n  "
@@ -125,17 +125,17 @@ record RedeclaredFileSystem(
     };
   }
 
-  private Finding mountedElsewhere(String former, DevicePath device) {
-    String unit = Units.mount(former);
+  private Finding mountedElsewhere(String previous, DevicePath device) {
+    String unit = Units.mount(previous);
     boolean isMovable = !(context.cluster().mobility(layer) instanceof Mobility.Fixed);
     return Finding.error(Code.FS_MOUNTED_ELSEWHERE)
         .at(Location.on(node, device))
-        .saw("mounted at " + former, "at " + layer.mount())
+        .saw("mounted at " + previous, "at " + layer.mount())
         .because(
             "Everything that uses the current mount has to stop first, and Cairn does not"
                 + " know all its users.",
             "Declare 'mount: "
-                + former
+                + previous
                 + "' again. Or stop that mount, with the containers on it, and apply; on "
                 + node
                 + ":\n  systemctl stop "

@@ -268,7 +268,7 @@ record BrickPlanner(Layer.GlusterVolume layer, Context context, NodeName told, V
                     .withShell("brick", brick)
                     .withShell("directory", directory)
                     .text()))
-        .needs(Condition.active(bricks().ground().name(), node), joined(node))
+        .needs(Condition.active(bricks().fileSystem().name(), node), joined(node))
         .needs(VolumePlanner.pool(layer))
         .provides(Condition.active(layer.name(), node))
         .build();

@@ -26,7 +26,7 @@ record Bricks(Layer.GlusterVolume volume, Cluster cluster) {
     return cluster.nodesOf(volume);
   }
 
-  Layer.FileSystem ground() {
+  Layer.FileSystem fileSystem() {
     return cluster.lowerLayers(volume).stream()
         .filter(Layer.FileSystem.class::isInstance)
         .map(Layer.FileSystem.class::cast)
@@ -35,7 +35,7 @@ record Bricks(Layer.GlusterVolume volume, Cluster cluster) {
   }
 
   String directory() {
-    return ground().mount() + "/" + volume.volume();
+    return fileSystem().mount() + "/" + volume.volume();
   }
 
   /** The node's brick in GlusterFS notation. */
@@ -122,7 +122,7 @@ record Bricks(Layer.GlusterVolume volume, Cluster cluster) {
 
   Guard isMounted(NodeName node, Context context) {
     return Guard.isMounted(
-        ground().mount(), context.device(ground().over().on(node).getFirst(), node));
+        fileSystem().mount(), context.device(fileSystem().over().on(node).getFirst(), node));
   }
 
   Guard isEmpty() {

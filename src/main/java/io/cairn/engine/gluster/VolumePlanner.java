@@ -90,7 +90,7 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
   private boolean isEnded(NodeName node, VolumeFacts seen) {
     return seen.isMade()
         && !seen.isBrickUp()
-        && context.facts(node).orElseThrow().mounts().at(bricks().ground().mount()).isPresent();
+        && context.facts(node).orElseThrow().mounts().at(bricks().fileSystem().mount()).isPresent();
   }
 
   /** The node that runs the commands: the first that knows the volume, else the first of all. */
@@ -175,7 +175,7 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
         .guard(bricks().isMounted(node, context))
         .guard(bricks().isEmpty())
         .runs(Command.exec("mkdir", "--parents", "--", directory))
-        .needs(Condition.active(bricks().ground().name(), node))
+        .needs(Condition.active(bricks().fileSystem().name(), node))
         .provides(directory(layer, node))
         .build();
   }

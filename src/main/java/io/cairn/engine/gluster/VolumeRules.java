@@ -83,7 +83,7 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
         .because(
             "No other brick holds its data.",
             "Mount the disk with that data at %s on %s. If the disk is lost, destroy %s and create it again."
-                .formatted(bricks.ground().mount(), node, layer.volume()));
+                .formatted(bricks.fileSystem().mount(), node, layer.volume()));
   }
 
   private Finding deaf(NodeName node, NodeName other) {
@@ -211,7 +211,7 @@ record VolumeRules(Layer.GlusterVolume layer, Context context) {
                   seen,
                   "The files on these bricks have to be migrated first, so the file must still declare their nodes.",
                   "Keep these nodes under 'nodes', and remove them only from '"
-                      + declared.ground().name()
+                      + declared.fileSystem().name()
                       + "'. After 'cairn apply' they can be removed."));
       case BrickChange _ -> Optional.empty();
     };

@@ -219,7 +219,8 @@ public final class LvmEngine implements Activatable, BlockProvider, BlockConsume
     return context
         .facts(node)
         .map(LvmFacts::of)
-        .flatMap(facts -> facts.former(VgLayers.of(layer, context.cluster()).name(), layer.name()))
+        .flatMap(
+            facts -> facts.previousName(VgLayers.of(layer, context.cluster()).name(), layer.name()))
         .isPresent();
   }
 

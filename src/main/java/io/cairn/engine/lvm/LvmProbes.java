@@ -74,8 +74,8 @@ final class LvmProbes {
       probes.add(LvmPaths.started(group.name()).probe());
       probes.add(new PoolCreationMarker(group.name()).probe());
       cluster.allBelow(group, node).stream()
-          .filter(ground -> !group.isExisting() && BlankDevice.isToBeProven(ground, cluster))
-          .forEach(ground -> probes.add(BlankDevice.probe(Probe.path(ground, node, cluster))));
+          .filter(backing -> !group.isExisting() && BlankDevice.isToBeProven(backing, cluster))
+          .forEach(backing -> probes.add(BlankDevice.probe(Probe.path(backing, node, cluster))));
       Units.active(group, cluster)
           .ifPresent(
               unit -> {

@@ -43,12 +43,12 @@ record SnapshotPlacement(
   private Stream<DevicePath> redundant() {
     return context.cluster().allBelow(layers.group(), node).stream()
         .filter(this::isRedundant)
-        .map(ground -> context.device(ground, node));
+        .map(backing -> context.device(backing, node));
   }
 
-  private boolean isRedundant(Below.Ground ground) {
+  private boolean isRedundant(Below.Backing backing) {
     return Neighbors.in(context.cluster())
-        .provider(ground, node)
+        .provider(backing, node)
         .filter(layer -> layer instanceof Layer.Raid || layer instanceof Layer.Drbd)
         .isPresent();
   }

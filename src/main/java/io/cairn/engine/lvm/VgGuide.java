@@ -18,16 +18,16 @@ record VgGuide(Layer.VolumeGroup layer, Cluster cluster) implements LayerGuide {
   public List<String> size(LayerSizes measure) {
     List<String> sentences = new ArrayList<>();
     Optional<VgLayout> division = measure.sizes().division(layer.name());
-    for (Below.Ground ground : cluster.allBelow(layer, measure.node())) {
+    for (Below.Backing backing : cluster.allBelow(layer, measure.node())) {
       measure
           .sizes()
-          .of(ground)
+          .of(backing)
           .ifPresent(
               size ->
                   sentences.add(
                       "%s: %s - %s for LVM = %s."
                           .formatted(
-                              ground.text(),
+                              backing.text(),
                               size,
                               Extents.DATA_START,
                               Extents.ofDevice(size, Extents.DATA_START))));

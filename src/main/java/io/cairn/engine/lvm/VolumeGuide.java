@@ -69,7 +69,7 @@ record VolumeGuide(Layer.InGroup layer, Cluster cluster) implements LayerGuide {
     sentences.add(
         "Cache on "
             + cache.on().on(measure.node()).stream()
-                .map(Below.Ground::text)
+                .map(Below.Backing::text)
                 .collect(Collectors.joining(", "))
             + ": "
             + LayerSizes.inExtents(cache.size())

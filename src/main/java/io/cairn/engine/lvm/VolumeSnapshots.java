@@ -108,12 +108,12 @@ public record VolumeSnapshots(Layer volume, NodeName node, Context context) {
           new Obstacle(
               volume.name() + " does not exist on " + node + ".", "Apply the cluster file first."));
     }
-    Optional<LayerName> former =
-        facts().flatMap(facts -> facts.former(layers().name(), volume.name()));
-    if (former.isPresent()) {
+    Optional<LayerName> previous =
+        facts().flatMap(facts -> facts.previousName(layers().name(), volume.name()));
+    if (previous.isPresent()) {
       return Optional.of(
           new Obstacle(
-              "%s still has the name %s on %s.".formatted(volume.name(), former.get(), node),
+              "%s still has the name %s on %s.".formatted(volume.name(), previous.get(), node),
               "Apply the cluster file first."));
     }
     Optional<String> reserved = ReservedVolumeName.partOf(name.text());

@@ -60,7 +60,7 @@ record DeviceDisk(Layer.Machine layer, NodeName node, DevicePath device, Context
   /** The current or planned size of the device. */
   @Override
   public Optional<Size> size() {
-    return context.sizeGrown(ground(), node);
+    return context.sizeGrown(backing(), node);
   }
 
   @Override
@@ -68,7 +68,7 @@ record DeviceDisk(Layer.Machine layer, NodeName node, DevicePath device, Context
     return "blockdev --getsize64 " + quoted();
   }
 
-  private Below.Ground ground() {
+  private Below.Backing backing() {
     return new VmDisks(layer, context.cluster()).boot(node);
   }
 
@@ -85,7 +85,7 @@ record DeviceDisk(Layer.Machine layer, NodeName node, DevicePath device, Context
   public List<Guard> isTheOneMeant() {
     List<Guard> guards = new ArrayList<>();
     guards.add(Guard.that(device + " is a block device", "[ -b " + quoted() + " ]"));
-    if (ground() instanceof Below.OnLayer(var name)) {
+    if (backing() instanceof Below.OnLayer(var name)) {
       guards.addAll(DeviceIdentity.guards(context.cluster().layer(name), device));
     }
     return List.copyOf(guards);

@@ -61,24 +61,25 @@ final class VmRules {
           .flatMap(facts -> VmDisk.of(layer, node, context).writableDirectories(facts).stream())
           .forEach(path -> findings.add(writable(node, path)));
     }
-    formerFirmware(layer, context).ifPresent(former -> findings.add(otherFirmware(layer, former)));
+    previousFirmware(layer, context)
+        .ifPresent(previous -> findings.add(otherFirmware(layer, previous)));
     return findings;
   }
 
-  private static Optional<Firmware> formerFirmware(Layer.Machine layer, Context context) {
+  private static Optional<Firmware> previousFirmware(Layer.Machine layer, Context context) {
     String definition = Hypervisor.of(layer, context.cluster()).path();
     return context.cluster().nodesOf(layer).stream()
         .flatMap(node -> context.facts(node).stream())
         .flatMap(facts -> facts.file(definition).found().stream())
         .map(Ovmf::firmwareOf)
-        .filter(former -> former != layer.firmware())
+        .filter(previous -> previous != layer.firmware())
         .findFirst();
   }
 
-  private static Finding otherFirmware(Layer.Machine layer, Firmware former) {
+  private static Finding otherFirmware(Layer.Machine layer, Firmware previous) {
     return Finding.warning(Code.KVM_FIRMWARE_CHANGES)
         .at(Location.of(layer.name()))
-        .saw("a VM with " + former, layer.firmware() + ", as the file says")
+        .saw("a VM with " + previous, layer.firmware() + ", as the file says")
         .because(
             "The guest boots only if its disk has a boot loader for the new firmware.",
             "If it does not boot, change 'firmware' back and apply again. Its disks are not changed.");

@@ -38,9 +38,9 @@ final class IfupdownDecider {
   /** Adds Cairn's own file; a file under its former name is emptied of stanzas. */
   private Ifupdown withOwn(Ifupdown config, String text) {
     String path = IfupdownText.path(wanted.network());
-    String former = Ifupdown.OWN + wanted.network();
-    return (config.files().containsKey(former)
-            ? config.with(former, ManagedFile.HEADER + "# now in " + path + "\n")
+    String previous = Ifupdown.OWN + wanted.network();
+    return (config.files().containsKey(previous)
+            ? config.with(previous, ManagedFile.HEADER + "# now in " + path + "\n")
             : config)
         .with(path, text);
   }

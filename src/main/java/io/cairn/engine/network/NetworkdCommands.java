@@ -61,16 +61,16 @@ final class NetworkdCommands {
 
   /** Removes the new interfaces, and configures the former ones as before. */
   static String bringBack(NodeChange change) {
-    List<String> former =
+    List<String> previous =
         change.up().stream().filter(name -> !change.made().contains(name)).toList();
     Stream<String> lines =
         Stream.of(
-                former.stream().map(name -> "  ip link set dev " + name + " nomaster"),
+                previous.stream().map(name -> "  ip link set dev " + name + " nomaster"),
                 change.deletions(),
-                former.stream()
+                previous.stream()
                     .map(name -> "  ip address flush dev " + name + " scope global 2> /dev/null"),
                 Stream.of("  " + RENEW, "  networkctl reload"),
-                former.stream().map(name -> "  networkctl reconfigure " + name + " || true"),
+                previous.stream().map(name -> "  networkctl reconfigure " + name + " || true"),
                 change.down().stream().map(NetworkdCommands::awaitAny))
             .flatMap(each -> each);
     return lines.collect(Collectors.joining("\n"));

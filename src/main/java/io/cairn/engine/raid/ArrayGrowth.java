@@ -50,7 +50,7 @@ record ArrayGrowth(RaidView view, Context context) {
   /** The member's space after its data offset; a new member gets the offset of the others. */
   Optional<Size> dataSpaceOn(RaidView.Member member) {
     Optional<Size> device =
-        context.sizeGrown(member.ground(), view.node()).or(() -> member.found().map(Device::size));
+        context.sizeGrown(member.backing(), view.node()).or(() -> member.found().map(Device::size));
     return device.flatMap(
         size ->
             begins(member)

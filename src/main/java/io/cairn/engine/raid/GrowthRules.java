@@ -94,7 +94,7 @@ final class GrowthRules {
   private static boolean isMisread(MdArray array) {
     return array.isStarted()
         && array.level().equals(RaidLevel.RAID10.word())
-        && array.former().isPresent()
+        && array.previousCount().isPresent()
         && array.work().isEmpty();
   }
 
@@ -103,7 +103,7 @@ final class GrowthRules {
         .at(RaidRules.place(view))
         .saw(
             "the reshape from %d to %d members is stalled"
-                .formatted(array.former().orElse(0), array.wanted()),
+                .formatted(array.previousCount().orElse(0), array.wanted()),
             "a running or completed reshape")
         .because(
             "Until the reshape resumes, the kernel looks for relocated blocks at the wrong"
@@ -120,7 +120,7 @@ final class GrowthRules {
   /** Whether the array is declared with more members than it has, and can accept them. */
   static boolean takesMore(RaidView view, Context context, MdArray array) {
     return array.isStarted()
-        && array.former().isEmpty()
+        && array.previousCount().isEmpty()
         && array.wanted() > 0
         && array.wanted() < view.members().size()
         && whyNot(view, context, array).isEmpty();

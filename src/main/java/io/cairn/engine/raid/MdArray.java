@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param state sysfs' array_state, as in {@code clean}, {@code active}, {@code read-auto}, {@code
  *     inactive}
  * @param wanted the number of RAID devices
- * @param former the number before an unfinished reshape
+ * @param previousCount the number before an unfinished reshape
  * @param missing the number of missing devices
  * @param members its current members
  * @param work the running sync action
@@ -29,7 +29,7 @@ record MdArray(
     String level,
     String state,
     int wanted,
-    Optional<Integer> former,
+    Optional<Integer> previousCount,
     int missing,
     List<Member> members,
     Optional<Work> work,

@@ -26,7 +26,7 @@ record MemberReplacement(RaidView view, Context context) {
 
   /** The blank declared members that the array lacks and can accept. */
   private List<RaidView.Member> fresh(MdArray array) {
-    if (array.former().isPresent()) {
+    if (array.previousCount().isPresent()) {
       // the kernel rebuilds no member before the reshape has ended
       return List.of();
     }
@@ -105,7 +105,7 @@ record MemberReplacement(RaidView view, Context context) {
       step.guard(BlankDevice.isUnused(member.path()));
     }
     step.guard(Guard.isClosed(member.path())).guard(BlankDevice.isBlank(member.path()));
-    if (BlankDevice.isToBeProven(member.ground(), context.cluster())) {
+    if (BlankDevice.isToBeProven(member.backing(), context.cluster())) {
       step.guard(BlankDevice.isZeroAtItsBeginning(member.path()));
     }
     return step.runs(forgetLost(), add(member), Command.SETTLE)

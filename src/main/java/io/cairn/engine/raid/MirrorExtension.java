@@ -83,7 +83,7 @@ record MirrorExtension(RaidView view, Context context, MdArray array, List<RaidV
             .guard(guards.isWhole());
     for (RaidView.Member member : fresh) {
       member.isSeenAndBlank().forEach(step::guard);
-      if (BlankDevice.isToBeProven(member.ground(), context.cluster())) {
+      if (BlankDevice.isToBeProven(member.backing(), context.cluster())) {
         step.guard(BlankDevice.isZeroAtItsBeginning(member.path()));
       }
     }

@@ -100,7 +100,7 @@ public final class RaidEngine implements BlockProvider {
   }
 
   private static Optional<Size> expected(Layer layer, NodeName node, Context context) {
-    List<Below.Ground> members = context.cluster().allBelow(layer, node);
+    List<Below.Backing> members = context.cluster().allBelow(layer, node);
     List<Size> sizes =
         members.stream().flatMap(member -> context.size(member, node).stream()).toList();
     return layer instanceof Layer.Raid raid && sizes.size() == members.size()

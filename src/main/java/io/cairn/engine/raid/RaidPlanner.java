@@ -128,7 +128,7 @@ final class RaidPlanner {
 
   private void blank(RaidView.Member member, Step.Builder step) {
     member.isSeenAndBlank().forEach(step::guard);
-    if (BlankDevice.isToBeProven(member.ground(), context.cluster())) {
+    if (BlankDevice.isToBeProven(member.backing(), context.cluster())) {
       step.guard(guards.isZeroOrWasBeingWiped(member.path()));
     }
   }

@@ -72,8 +72,8 @@ final class RaidProbes {
     }
     for (Layer.Raid array : arrays) {
       cluster.allBelow(array, node).stream()
-          .filter(ground -> BlankDevice.isToBeProven(ground, cluster))
-          .forEach(ground -> probes.add(BlankDevice.probe(Probe.path(ground, node, cluster))));
+          .filter(backing -> BlankDevice.isToBeProven(backing, cluster))
+          .forEach(backing -> probes.add(BlankDevice.probe(Probe.path(backing, node, cluster))));
     }
     return List.copyOf(probes);
   }
@@ -99,7 +99,7 @@ final class RaidProbes {
   /** The paths at which the members are probed, in file order. */
   static List<String> paths(Layer.Raid array, NodeName node, Cluster cluster) {
     return cluster.allBelow(array, node).stream()
-        .map(ground -> Probe.path(ground, node, cluster))
+        .map(backing -> Probe.path(backing, node, cluster))
         .toList();
   }
 

@@ -87,7 +87,7 @@ record RaidStates(Layer.Raid layer, Context context) {
       return Health.DEGRADED;
     }
     return array.work().isPresent()
-            || array.former().isPresent()
+            || array.previousCount().isPresent()
             || array.resync() == MdArray.Resync.PENDING
         ? Health.BUSY
         : Health.OK;
@@ -110,7 +110,7 @@ record RaidStates(Layer.Raid layer, Context context) {
     if (array.work().isPresent()) {
       return Optional.empty();
     }
-    return array.former().isPresent()
+    return array.previousCount().isPresent()
         ? Optional.of("reshape")
         : Optional.of("resync").filter(_ -> array.resync() == MdArray.Resync.PENDING);
   }

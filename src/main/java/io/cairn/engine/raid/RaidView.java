@@ -29,10 +29,10 @@ record RaidView(
    * @param found the device, if it exists
    */
   record Member(
-      Below.Ground ground, DevicePath path, Optional<Device> found, MemberContent content) {
+      Below.Backing backing, DevicePath path, Optional<Device> found, MemberContent content) {
     /** Whether the member is a physical disk, not a device that a lower layer creates. */
     boolean isDisk() {
-      return ground instanceof Below.OnDisk;
+      return backing instanceof Below.OnDisk;
     }
 
     /** The member is the surveyed device, unused and blank. */
@@ -49,10 +49,10 @@ record RaidView(
 
   static RaidView of(Layer.Raid layer, NodeName node, Context context, RaidFacts facts) {
     List<Member> members = new ArrayList<>();
-    for (Below.Ground ground : context.cluster().allBelow(layer, node)) {
-      DevicePath path = context.device(ground, node);
+    for (Below.Backing backing : context.cluster().allBelow(layer, node)) {
+      DevicePath path = context.device(backing, node);
       members.add(
-          new Member(ground, path, facts.node().blocks().at(path), facts.content(path.text())));
+          new Member(backing, path, facts.node().blocks().at(path), facts.content(path.text())));
     }
     DevicePath device = DeviceNames.of(layer, node, context.cluster()).orElseThrow();
     return new RaidView(layer, node, facts, members, device);

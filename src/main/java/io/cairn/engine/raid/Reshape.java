@@ -42,7 +42,7 @@ record Reshape(RaidView view, Context context, MdArray array, List<RaidView.Memb
         .filter(array -> array.isStarted() && array.uuid().isPresent() && array.used().isPresent())
         .flatMap(
             array ->
-                array.former().isPresent()
+                array.previousCount().isPresent()
                     ? Optional.of(new Reshape(view, context, array, List.of()))
                     : toBegin(view, context, array));
   }
@@ -75,13 +75,13 @@ record Reshape(RaidView view, Context context, MdArray array, List<RaidView.Memb
   Size gained() {
     return DataOffsetReserve.needed(
         view.layer().level(),
-        array.former().orElse(array.wanted()),
+        array.previousCount().orElse(array.wanted()),
         view.members().size(),
         array.used().orElseThrow().chunk());
   }
 
   Step step() {
-    return (array.former().isPresent() ? goOn(array.former().get()) : begin())
+    return (array.previousCount().isPresent() ? goOn(array.previousCount().get()) : begin())
         .runs(awaitReshaped())
         .check(isReshaped())
         .needs(NodeCondition.PACKAGES.on(view.node()))
@@ -101,7 +101,7 @@ record Reshape(RaidView view, Context context, MdArray array, List<RaidView.Memb
             .guard(DataOffsetReserve.proof(view, gained()));
     for (RaidView.Member member : fresh) {
       member.isSeenAndBlank().forEach(step::guard);
-      if (BlankDevice.isToBeProven(member.ground(), context.cluster())) {
+      if (BlankDevice.isToBeProven(member.backing(), context.cluster())) {
         step.guard(BlankDevice.isZeroAtItsBeginning(member.path()));
       }
     }
@@ -116,20 +116,23 @@ record Reshape(RaidView view, Context context, MdArray array, List<RaidView.Memb
         .needs(MemberReplacement.rebuilt(view.layer(), view.node()));
   }
 
-  private Step.Builder goOn(int former) {
-    return step("Wait for the reshape of %s from %d to %d members, which grows it to %s", former)
+  private Step.Builder goOn(int previousCount) {
+    return step(
+            "Wait for the reshape of %s from %d to %d members, which grows it to %s", previousCount)
         .guard(new RaidGuards(view).isThatOne(array.uuid().orElseThrow()))
         .runs(wake());
   }
 
-  private Step.Builder step(String intent, int former) {
+  private Step.Builder step(String intent, int previousCount) {
     return Step.layer(view.layer().name(), "reshape", view.node())
-        .says(intent.formatted(view.layer().name(), former, view.members().size(), grown()), why())
+        .says(
+            intent.formatted(view.layer().name(), previousCount, view.members().size(), grown()),
+            why())
         .mark(PlanSymbol.CHANGE);
   }
 
   private String why() {
-    if (array.former().isPresent()) {
+    if (array.previousCount().isPresent()) {
       return "the reshape has started, and resumes automatically after a power failure";
     }
     return fresh.isEmpty()

@@ -24,7 +24,7 @@ public final class BlankDevice {
   private BlankDevice() {}
 
   /** Whether a device may hold data that predates Cairn. */
-  public static boolean isToBeProven(Below.Ground device, Cluster cluster) {
+  public static boolean isToBeProven(Below.Backing device, Cluster cluster) {
     return switch (device) {
       case Below.OnDisk _ -> true;
       case Below.OnLayer(var lower) -> LayerTraits.mayHoldForeignData(cluster.layer(lower));

@@ -84,8 +84,8 @@ public final class Units {
 
   private static List<String> groupsBelow(Layer layer, NodeName node, Cluster cluster) {
     List<String> units = new ArrayList<>();
-    for (Below.Ground ground : cluster.allBelow(layer, node)) {
-      if (ground instanceof Below.OnLayer(var name)) {
+    for (Below.Backing backing : cluster.allBelow(layer, node)) {
+      if (backing instanceof Below.OnLayer(var name)) {
         units.addAll(
             switch (cluster.layer(name)) {
               case Layer.VolumeGroup group when startsAtBoot(group, cluster) ->

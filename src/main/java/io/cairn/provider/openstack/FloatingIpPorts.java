@@ -155,7 +155,7 @@ record FloatingIpPorts(Cluster cluster, Provider.OpenStack cloud, CloudFacts fac
   }
 
   /** The reserved addresses that the file no longer declares. */
-  private Set<String> former() {
+  private Set<String> obsolete() {
     Set<String> wanted =
         layers().stream().map(layer -> layer.address().toString()).collect(Collectors.toSet());
     return facts.all(Kind.PORT).stream()
@@ -166,11 +166,11 @@ record FloatingIpPorts(Cluster cluster, Provider.OpenStack cloud, CloudFacts fac
 
   private List<CloudStep> forbid(Node node, String network) {
     String port = names().port(node.name(), network);
-    Set<String> former = former();
+    Set<String> obsolete = obsolete();
     List<CloudStep> steps = new ArrayList<>();
     for (JsonNode pair : facts.allowed(port)) {
       String address = CloudFacts.text(pair, "ip_address");
-      if (former.contains(address)) {
+      if (obsolete.contains(address)) {
         steps.add(
             CloudStep.of(
                 "Stop allowing %s to use %s".formatted(node.name(), address),
@@ -209,7 +209,7 @@ record FloatingIpPorts(Cluster cluster, Provider.OpenStack cloud, CloudFacts fac
         steps.add(CloudPlanner.giveBack(row));
       }
     }
-    for (String address : former()) {
+    for (String address : obsolete()) {
       steps.add(
           CloudStep.of(
               "Release the reserved address " + address,

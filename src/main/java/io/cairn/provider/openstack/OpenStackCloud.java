@@ -84,7 +84,7 @@ public final class OpenStackCloud {
    * cannot do.
    */
   public List<Task> missing() {
-    return Stream.of(steps(), ports().attach(client), former())
+    return Stream.of(steps(), ports().attach(client), obsolete())
         .flatMap(List::stream)
         .map(this::task)
         .toList();
@@ -110,7 +110,7 @@ public final class OpenStackCloud {
     return new InstancePorts(cluster, cloud, facts);
   }
 
-  private List<CloudStep> former() {
+  private List<CloudStep> obsolete() {
     return new FloatingIpPorts(cluster, cloud, facts).release();
   }
 
@@ -223,7 +223,7 @@ public final class OpenStackCloud {
 
   /** Releases the addresses that the file no longer declares, once no instance uses them. */
   public void giveBack(Listener listener) {
-    run(former(), listener);
+    run(obsolete(), listener);
   }
 
   /** Deletes all of the cluster's resources. */

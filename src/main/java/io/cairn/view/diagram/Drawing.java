@@ -160,11 +160,11 @@ record Drawing(
       List<Link> links = new ArrayList<>();
       for (Layer layer : here) {
         boxes.add(box(layer, name));
-        for (Below.Ground ground : stacks.cluster().allBelow(layer, name)) {
+        for (Below.Backing backing : stacks.cluster().allBelow(layer, name)) {
           // a GlusterFS client need not have a brick
-          if (!(ground instanceof Below.OnLayer(var lower))
+          if (!(backing instanceof Below.OnLayer(var lower))
               || here.contains(stacks.cluster().layer(lower))) {
-            links.add(new Link(ground.text(), layer.name().text()));
+            links.add(new Link(backing.text(), layer.name().text()));
           }
         }
       }

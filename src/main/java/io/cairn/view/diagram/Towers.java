@@ -34,11 +34,11 @@ record Towers(Stacks stacks, NodeName node) {
             .filter(layer -> stacks.cluster().nodesOf(layer).contains(node))
             .sorted(Comparator.comparing(stacks.cluster().bottomUp()::indexOf))
             .toList();
-    Set<Below.Ground> joined = new HashSet<>();
+    Set<Below.Backing> joined = new HashSet<>();
     here.stream().map(this::below).filter(all -> all.size() > 1).forEach(all -> add(all, joined));
-    Map<List<Below.Ground>, List<Layer>> feet = new LinkedHashMap<>();
+    Map<List<Below.Backing>, List<Layer>> feet = new LinkedHashMap<>();
     for (Layer layer : here) {
-      List<Below.Ground> below = below(layer);
+      List<Below.Backing> below = below(layer);
       boolean isLowest =
           below.size() != 1
               || below.getFirst() instanceof Below.OnDisk
@@ -62,36 +62,36 @@ record Towers(Stacks stacks, NodeName node) {
                                     LayerWords.withoutBacking(foot.getValue().getFirst())),
                                 new Cell(Color.FAINT, "")))
                         : foot.getKey().stream()
-                            .flatMap(ground -> listed(ground, "").stream())
+                            .flatMap(backing -> listed(backing, "").stream())
                             .toList(),
                     foot.getValue().stream().map(layer -> block(layer, joined)).toList()))
         .toList();
   }
 
   /** A GlusterFS volume, seen from a client without a brick. */
-  private boolean isRemote(Below.Ground ground) {
-    return ground instanceof Below.OnLayer(var name)
+  private boolean isRemote(Below.Backing backing) {
+    return backing instanceof Below.OnLayer(var name)
         && !stacks.cluster().nodesOf(stacks.cluster().layer(name)).contains(node);
   }
 
-  private List<Below.Ground> below(Layer layer) {
+  private List<Below.Backing> below(Layer layer) {
     return stacks.cluster().allBelow(layer, node);
   }
 
-  private void add(List<Below.Ground> grounds, Set<Below.Ground> to) {
-    for (Below.Ground ground : grounds) {
-      to.add(ground);
-      if (ground instanceof Below.OnLayer(var name) && !isRemote(ground)) {
+  private void add(List<Below.Backing> backings, Set<Below.Backing> to) {
+    for (Below.Backing backing : backings) {
+      to.add(backing);
+      if (backing instanceof Below.OnLayer(var name) && !isRemote(backing)) {
         add(below(stacks.cluster().layer(name)), to);
       }
     }
   }
 
   /** The rows of a layer or disk, followed by those of its backing devices. */
-  private List<Row> listed(Below.Ground ground, String indent) {
-    return switch (ground) {
+  private List<Row> listed(Below.Backing backing, String indent) {
+    return switch (backing) {
       case Below.OnDisk(var path) -> List.of(disk(path).indented(indent));
-      case Below.OnLayer(var name) when isRemote(ground) ->
+      case Below.OnLayer(var name) when isRemote(backing) ->
           List.of(
               new Row(new Cell(Color.FAINT, name.text()), new Cell(Color.FAINT, "remote"))
                   .indented(indent));
@@ -116,7 +116,7 @@ record Towers(Stacks stacks, NodeName node) {
     return new Row(new Cell(Color.FAINT, path.text()), new Cell(Color.FAINT, size));
   }
 
-  private Block block(Layer layer, Set<Below.Ground> joined) {
+  private Block block(Layer layer, Set<Below.Backing> joined) {
     List<Block> above =
         stacks.cluster().above(layer).stream()
             .filter(upper -> stacks.cluster().nodesOf(upper).contains(node))

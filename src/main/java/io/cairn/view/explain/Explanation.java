@@ -106,7 +106,7 @@ public record Explanation(
     Map<List<String>, List<NodeName>> nodes = new LinkedHashMap<>();
     for (NodeName node : nodes()) {
       List<String> grounds =
-          cluster.allBelow(layer, node).stream().map(Below.Ground::text).toList();
+          cluster.allBelow(layer, node).stream().map(Below.Backing::text).toList();
       nodes.computeIfAbsent(grounds, _ -> new ArrayList<>()).add(node);
     }
     return nodes;

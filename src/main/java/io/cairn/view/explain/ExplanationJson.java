@@ -61,7 +61,8 @@ public final class ExplanationJson {
     ObjectNode json = Json.object().put("name", node.text());
     json.set(
         "over",
-        Json.texts(told.cluster().allBelow(layer, node).stream().map(Below.Ground::text).toList()));
+        Json.texts(
+            told.cluster().allBelow(layer, node).stream().map(Below.Backing::text).toList()));
     json.put("active", stacks.isInUse(layer, node));
     stacks.size(layer, node).ifPresent(size -> json.put("size", size.bytes()));
     stacks.state(layer.name(), node).ifPresent(state -> json.set("state", StatusJson.state(state)));

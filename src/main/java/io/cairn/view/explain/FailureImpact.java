@@ -83,7 +83,7 @@ record FailureImpact(List<Layer> fails, List<Layer> holds, List<Layer> uncached)
     private final NodeName node;
     private final Cluster cluster;
     private final Predicate<Layer> isDegraded;
-    private final Set<Below.Ground> lost = new HashSet<>();
+    private final Set<Below.Backing> lost = new HashSet<>();
     private final Set<Layer> fails = new LinkedHashSet<>();
     private final Set<Layer> holds = new LinkedHashSet<>();
     private final Set<Layer> uncached = new LinkedHashSet<>();
@@ -102,7 +102,7 @@ record FailureImpact(List<Layer> fails, List<Layer> holds, List<Layer> uncached)
       from(new Below.OnLayer(failed.name()), cluster.above(failed));
     }
 
-    void from(Below.Ground failed, List<Layer> above) {
+    void from(Below.Backing failed, List<Layer> above) {
       lost.add(failed);
       for (Layer layer : above) {
         if (cluster.nodesOf(layer).contains(node)) {
@@ -118,7 +118,7 @@ record FailureImpact(List<Layer> fails, List<Layer> holds, List<Layer> uncached)
       }
     }
 
-    private void hit(Layer layer, Below.Ground failed) {
+    private void hit(Layer layer, Below.Backing failed) {
       if (isRedundant(layer)) {
         holds.add(layer);
       } else if (layer instanceof Layer.VolumeGroup && cluster.allBelow(layer, node).size() > 1) {
@@ -142,13 +142,13 @@ record FailureImpact(List<Layer> fails, List<Layer> holds, List<Layer> uncached)
 
     /** One disk can hold several members. */
     private boolean survives(Layer array, RaidLevel level) {
-      List<Below.Ground> members = cluster.allBelow(array, node);
+      List<Below.Backing> members = cluster.allBelow(array, node);
       return !isDegraded.test(array)
           && members.stream().filter(lost::contains).count() <= tolerance(level, members.size());
     }
 
     /** A group lost one of several physical volumes, and with it the volumes allocated there. */
-    private void lostPart(Layer volume, Below.Ground failed) {
+    private void lostPart(Layer volume, Below.Backing failed) {
       if (!cluster.nodesOf(volume).contains(node)) {
         return;
       }
@@ -167,7 +167,7 @@ record FailureImpact(List<Layer> fails, List<Layer> holds, List<Layer> uncached)
     }
 
     /** A volume without {@code on} may be allocated anywhere in its group. */
-    private boolean isAllocatedOn(Optional<Below> place, Below.Ground device) {
+    private boolean isAllocatedOn(Optional<Below> place, Below.Backing device) {
       return place.map(below -> below.on(node).contains(device)).orElse(true);
     }
   }

@@ -112,7 +112,7 @@ record LayerCommands(Layer layer, Cluster cluster, Engines engines) {
                     .allMatch(node -> isVolumeOrReplica(cluster.below(one, node))));
   }
 
-  private boolean isVolumeOrReplica(Below.Ground ground) {
+  private boolean isVolumeOrReplica(Below.Backing ground) {
     return ground instanceof Below.OnLayer(var name)
         && (cluster.layer(name) instanceof Layer.Volume
             || cluster.layer(name) instanceof Layer.Drbd);

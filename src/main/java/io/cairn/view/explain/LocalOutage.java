@@ -75,7 +75,7 @@ record LocalOutage(Baseline baseline, Fault fault) {
   }
 
   private Consequence arrayHolds(Layer array, RaidLevel level, FailureImpact impact) {
-    List<Below.Ground> members = cluster().allBelow(array, fault.node());
+    List<Below.Backing> members = cluster().allBelow(array, fault.node());
     long onPartitions =
         impact.fails().stream()
             .filter(layer -> members.contains(new Below.OnLayer(layer.name())))

@@ -26,7 +26,7 @@ public record LiveState(Status status, Differences differences, Map<NodeName, Kn
     Map<NodeName, KnownSizes> sizes = new LinkedHashMap<>();
     for (NodeName node : context.cluster().nodes().keySet()) {
       sizes.put(
-          node, new KnownSizes(context.cluster(), node, ground -> context.size(ground, node)));
+          node, new KnownSizes(context.cluster(), node, backing -> context.size(backing, node)));
     }
     return new LiveState(
         Status.of(context, selection), Differences.of(Planner.plan(context)), sizes);

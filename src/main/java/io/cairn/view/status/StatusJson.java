@@ -72,7 +72,7 @@ public final class StatusJson {
 
   private static JsonNode layer(Status status, Layer layer) {
     ObjectNode json = Json.object().put("name", layer.name().text()).put("type", layer.type());
-    json.set("over", Json.texts(layer.over().parts().stream().map(Below.Ground::text).toList()));
+    json.set("over", Json.texts(layer.over().parts().stream().map(Below.Backing::text).toList()));
     json.set(
         "states",
         Json.array(

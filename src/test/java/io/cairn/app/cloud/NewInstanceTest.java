@@ -54,7 +54,7 @@ final class NewInstanceTest {
   }
 
   @Test
-  void theKeyInTheConsoleLogReplacesThatOfAFormerInstance() throws IOException {
+  void theKeyInTheConsoleLogReplacesThatOfAPreviousInstance() throws IOException {
     greet(console("server"), true);
     assertThat(folder.resolve("entered")).exists();
     assertThat(Files.readString(folder.resolve("known_hosts")))

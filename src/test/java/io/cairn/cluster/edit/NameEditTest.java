@@ -50,7 +50,7 @@ class NameEditTest {
   }
 
   @Test
-  void putsTheFormerNameInALineOfItsOwnWhereTheOthersAre() {
+  void putsThePreviousNameInALineOfItsOwnWhereTheOthersAre() {
     assertThat(edit("pool", "room"))
         .isEqualTo(
             BEFORE
@@ -60,7 +60,7 @@ class NameEditTest {
   }
 
   @Test
-  void replacesAFormerNameThatIsThere() {
+  void replacesAPreviousNameThatIsThere() {
     assertThat(edit("more", "less"))
         .isEqualTo(
             BEFORE

@@ -105,7 +105,7 @@ class BackupNodesTest {
   }
 
   @Test
-  void aNewNodeGetsTheLoginOfTheRestServerAndNeverTheKeyOfAFormerBucket() {
+  void aNewNodeGetsTheLoginOfTheRestServerAndNeverTheKeyOfAPreviousBucket() {
     Stack stack = stack(BOTH, "to: rest:https://host/r");
     stack.node("n1").reply(BackupFacts.NAME, "login yes\nbucket yes");
     assertThat(new BackupEngine().plan(stack.context()))

@@ -108,7 +108,7 @@ final class ExportScriptTest {
   }
 
   @Test
-  void forgetsTheSecretOfAFormerUser() {
+  void forgetsTheSecretOfAPreviousUser() {
     assertThat(
             run(
                 LUN,

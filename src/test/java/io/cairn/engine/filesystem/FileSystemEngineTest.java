@@ -261,9 +261,9 @@ class FileSystemEngineTest {
         .reply("filesystem:point:data", STATIC + "mounted\n");
     assertThat(codes(ENGINE.check(stack.context()))).containsExactly("FS-02");
 
-    Stack former = Stack.of("photos: " + layer).with(ENGINE);
-    former.node("n1").disk("/dev/vdb", "1G").link(disk, "/dev/vdb");
-    stack.node("n1").filesOf(ENGINE.plan(former.context()), "n1");
+    Stack previous = Stack.of("photos: " + layer).with(ENGINE);
+    previous.node("n1").disk("/dev/vdb", "1G").link(disk, "/dev/vdb");
+    stack.node("n1").filesOf(ENGINE.plan(previous.context()), "n1");
     assertThat(ENGINE.check(stack.context()))
         .singleElement()
         .satisfies(

@@ -131,7 +131,7 @@ final class MigrationScriptTest {
   @Test
   void theTargetReplacesItsMarkerByARename() throws IOException {
     drbd("cs:Connected ro:Secondary/Primary ds:UpToDate/UpToDate C r-----");
-    Path former = Files.createLink(root.resolve("former"), root.resolve("mark"));
+    Path previous = Files.createLink(root.resolve("former"), root.resolve("mark"));
     node.with("drbdsetup", "echo allow-two-primaries").with("flock", "exit 1").with("ss", ":");
     node.with("role", "sed -i s,Connected,WFConnection, proc/drbd")
         .with("sync", ":")
@@ -139,7 +139,7 @@ final class MigrationScriptTest {
 
     assertThat(run("receive")).contains("not in sync");
     assertThat(root.resolve("mark")).content().startsWith("since ");
-    assertThat(former).isEmptyFile();
+    assertThat(previous).isEmptyFile();
   }
 
   @Test

@@ -142,7 +142,7 @@ class MtuTest {
 
   @ParameterizedTest
   @EnumSource
-  void rollsBackToTheFormerMtuUnlessFullPacketsReachTheEarlierNode(Tool tool) {
+  void rollsBackToThePreviousMtuUnlessFullPacketsReachTheEarlierNode(Tool tool) {
     List<Step> plan = plan(installed(tool, declared(JUMBO, BRIDGE + JUMBO)));
 
     assertThat(peerTests(plan))

@@ -102,7 +102,7 @@ class NetworkRollbackTest {
   }
 
   @Test
-  void withoutConfirmationTheFormerNetworkComesUp() throws IOException, InterruptedException {
+  void withoutConfirmationThePreviousNetworkComesUp() throws IOException, InterruptedException {
     assertThat(run("boot 1")).isZero();
     assertThat(at(MAIN)).hasContent("allow-hotplug eth0");
     assertThat(calls())

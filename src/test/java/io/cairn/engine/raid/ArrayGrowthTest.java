@@ -38,7 +38,7 @@ class ArrayGrowthTest {
   private int wanted = 2;
 
   /** As sysfs has it behind the number of members while they are becoming more. */
-  private String former = "";
+  private String previousCount = "";
 
   private long offset = OFFSET;
   private int missing;
@@ -70,7 +70,7 @@ class ArrayGrowthTest {
                 .formatted(
                     level,
                     wanted,
-                    former,
+                    previousCount,
                     missing,
                     USED.bytes() >> 10,
                     level.equals("raid1") ? 0 : 524288,
@@ -235,7 +235,7 @@ class ArrayGrowthTest {
 
   @Test
   void goesOnWithAReshapeThatWasBegun() {
-    former = " (3)";
+    previousCount = " (3)";
     Stack stack = parity("raid5", List.of("20G", "20G", "20G", "20G"), 4, SUPERBLOCK);
     Golden.check("raid/reshape-again.txt", Stack.text(ENGINE.plan(stack.context())));
     assertThat(grown(stack)).contains(new Size(3 * EACH));
@@ -262,7 +262,7 @@ class ArrayGrowthTest {
 
   @Test
   void fillsNoMemberWhileItIsReshaped() {
-    former = " (3)";
+    previousCount = " (3)";
     missing = 1;
     Stack stack = parity("raid5", List.of("20G", "20G", "20G", "20G"), 3, BLANK);
     assertThat(ids(stack)).containsExactly("hdd/reshape@n1");
@@ -294,7 +294,7 @@ class ArrayGrowthTest {
 
   @Test
   void nothingIsDoneWhileARaid10IsMisread() {
-    former = " (3)";
+    previousCount = " (3)";
     Stack stack = parity("raid10", List.of("20G", "20G", "20G", "20G"), 4, SUPERBLOCK);
     assertThat(ENGINE.check(stack.context()))
         .singleElement()
@@ -345,7 +345,7 @@ class ArrayGrowthTest {
   /** All but the last were its members before. */
   private Stack parity(String type, List<String> sizes, int inArray, String lastContent) {
     level = type;
-    wanted = former.isEmpty() ? sizes.size() - 1 : sizes.size();
+    wanted = previousCount.isEmpty() ? sizes.size() - 1 : sizes.size();
     return of(sizes, inArray, lastContent);
   }
 

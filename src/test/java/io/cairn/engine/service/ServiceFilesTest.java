@@ -257,7 +257,7 @@ final class ServiceFilesTest {
   }
 
   @Test
-  void diffOmitsAFormerSecretAlsoAfterAFailedChange() {
+  void diffOmitsAPreviousSecretAlsoAfterAFailedChange() {
     node.afterApplying("/etc/app/key: { from: key, secret: true, mode: 644 }");
     node.afterApplying("/etc/app/key: { content: fatal }");
     assertThat(diff("/etc/app/key: { content: new }")).containsExactly(WITHHELD, "+new");

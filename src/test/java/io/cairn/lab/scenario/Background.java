@@ -3,7 +3,7 @@ package io.cairn.lab.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.lab.Program;
-import io.cairn.lab.Program.Said;
+import io.cairn.lab.Program.CommandResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,10 +34,11 @@ record Background(List<String> argv, Process process, Path log, Instant start)
     throw new AssertionError("no " + pattern + " while the command ran:\n" + output());
   }
 
-  Said awaitExit() throws IOException, InterruptedException {
+  CommandResult awaitExit() throws IOException, InterruptedException {
     assertThat(process.waitFor(FixtureLab.LIMIT)).as("the end of %s:%n%s", argv, output()).isTrue();
     System.out.print(output());
-    return new Said(argv, process.exitValue(), output(), Duration.between(start, Instant.now()));
+    return new CommandResult(
+        argv, process.exitValue(), output(), Duration.between(start, Instant.now()));
   }
 
   /** Files.readString would refuse a character that is half written. */

@@ -63,7 +63,7 @@ record FixtureLab(Fixture fixture, boolean isKept) implements AutoCloseable {
     return argv;
   }
 
-  Program.Said on(String node, String script) {
+  Program.CommandResult on(String node, String script) {
     return program().run(ssh(node, script));
   }
 

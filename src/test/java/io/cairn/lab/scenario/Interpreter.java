@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.lab.BackupPlace;
 import io.cairn.lab.Program;
-import io.cairn.lab.Program.Said;
+import io.cairn.lab.Program.CommandResult;
 import io.cairn.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,14 +83,14 @@ final class Interpreter {
       }
       case Statement.AwaitOutput(var pattern) -> output = started.getLast().awaitOutput(pattern);
       case Statement.AwaitExit(var exit) -> {
-        Said reply = started.getLast().awaitExit();
+        CommandResult reply = started.getLast().awaitExit();
         exit.ifPresent(reply::exits);
         output = reply.text();
       }
       case Statement.Same(var command) -> {
         List<String> texts =
             execute(new Statement.Run(command, OptionalInt.of(0))).stream()
-                .map(Said::text)
+                .map(CommandResult::text)
                 .toList();
         assertThat(texts).hasSizeGreaterThan(1).containsOnly(texts.getFirst());
       }
@@ -119,16 +119,16 @@ final class Interpreter {
     }
   }
 
-  private void await(Statement.Run run, Predicate<List<Said>> isDone) {
+  private void await(Statement.Run run, Predicate<List<CommandResult>> isDone) {
     program.until(isDone, () -> execute(run));
   }
 
-  private List<Said> execute(Statement.Run run) {
-    List<Said> replies =
+  private List<CommandResult> execute(Statement.Run run) {
+    List<CommandResult> replies =
         commandLines(run.command()).stream().map(version(run.command())::run).toList();
     run.exit().ifPresent(exit -> replies.forEach(reply -> reply.exits(exit)));
     lastRun = Optional.of(run);
-    output = replies.stream().map(Said::text).collect(Collectors.joining());
+    output = replies.stream().map(CommandResult::text).collect(Collectors.joining());
     return replies;
   }
 

@@ -67,11 +67,11 @@ public record DrbdGrowth(ResourceView view, Context context) {
 
   /** Whether the backing disk on that node is declared larger than its current size. */
   public boolean isDiskToGrow(NodeName node) {
-    Below.Ground ground = context.cluster().below(view.declared(), node);
-    Optional<Size> now = context.size(ground, node);
+    Below.Backing backing = context.cluster().below(view.declared(), node);
+    Optional<Size> now = context.size(backing, node);
     return now.isPresent()
         && context
-            .sizeGrown(ground, node)
+            .sizeGrown(backing, node)
             .filter(then -> then.compareTo(now.get()) > 0)
             .isPresent();
   }

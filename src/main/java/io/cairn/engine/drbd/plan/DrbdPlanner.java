@@ -164,7 +164,7 @@ public final class DrbdPlanner {
   private Step.Builder upStep(ResourceView.OnNode on, String intent, String why) {
     NodeName node = on.node();
     Step.Builder step = Step.layer(view.name(), "up", node);
-    if (view.isToPutIn() && !view.ground(node).isEmpty()) {
+    if (view.isToPutIn() && !view.lowerActive(node).isEmpty()) {
       // after a reboot, the units of the lower resource start the stacked one
       LayerName lower = view.near().orElseThrow().lower();
       context
@@ -179,7 +179,7 @@ public final class DrbdPlanner {
         .needs(NodeCondition.PACKAGES.on(node), NodeCondition.NETWORK.on(node))
         .needs(NodeCondition.HOSTS.on(node), NodeSetup.done(node), NodeSetup.commonReplaced(node))
         .needs(context.belowReady(view.declared(), node))
-        .needs(view.ground(node))
+        .needs(view.lowerActive(node))
         .needs(
             ResourceSetup.configured(view.name(), node), ResourceSetup.metadata(view.name(), node))
         .provides(up(view.name(), node));

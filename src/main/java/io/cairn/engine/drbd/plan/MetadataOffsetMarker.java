@@ -137,7 +137,7 @@ public record MetadataOffsetMarker(ResourceView view, Context context) {
       case Metadata.JustCreated _,
           Metadata.Used _,
           Metadata.OutOfReach _,
-          Metadata.AtFormerEnd _,
+          Metadata.AtOldOffset _,
           Metadata.Unknown _ ->
           true;
     };

@@ -57,7 +57,7 @@ public record ReplicaRebuild(ResourceView view, ResourceView.OnNode from, Resour
     return switch (on.known().disk().metadata()) {
       case Metadata.None _, Metadata.JustCreated _ -> true;
       case Metadata.Used _,
-          Metadata.AtFormerEnd _,
+          Metadata.AtOldOffset _,
           Metadata.OutOfReach _,
           Metadata.ToPutIn _,
           Metadata.Unknown _ ->

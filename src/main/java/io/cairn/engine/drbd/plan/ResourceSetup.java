@@ -69,7 +69,7 @@ final class ResourceSetup {
             case Metadata.None _, Metadata.OutOfReach _ -> view.seen().contains(on);
             case Metadata.JustCreated _,
                 Metadata.Used _,
-                Metadata.AtFormerEnd _,
+                Metadata.AtOldOffset _,
                 Metadata.ToPutIn _,
                 Metadata.Unknown _ ->
                 false;
@@ -304,7 +304,7 @@ final class ResourceSetup {
     return step.runs(isHidden ? unless.easedCommand(blank, List.of(create)) : create)
         .check(isHidden ? view.guards().hasMetadata() : view.guards().isJustCreated())
         .needs(context.belowReady(view.declared(), node))
-        .needs(view.ground(node))
+        .needs(view.lowerActive(node))
         .needs(configured(view.name(), node))
         .provides(metadata(view.name(), node))
         .build();

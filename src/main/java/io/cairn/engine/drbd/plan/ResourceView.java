@@ -101,7 +101,7 @@ public record ResourceView(
       return switch (known.disk().metadata()) {
         case Metadata.None _, Metadata.JustCreated _ -> true;
         case Metadata.OutOfReach _ -> known.mark().isEmpty() && known.roles().isEmpty();
-        case Metadata.Used _, Metadata.AtFormerEnd _, Metadata.ToPutIn _, Metadata.Unknown _ ->
+        case Metadata.Used _, Metadata.AtOldOffset _, Metadata.ToPutIn _, Metadata.Unknown _ ->
             false;
       };
     }
@@ -121,7 +121,7 @@ public record ResourceView(
             case Metadata.None _ when isDownWithHistory(lower) ->
                 disk.with(new Metadata.OutOfReach());
             case Metadata.None _, Metadata.JustCreated _, Metadata.Used _ -> disk;
-            case Metadata.AtFormerEnd _, Metadata.OutOfReach _, Metadata.ToPutIn _ -> disk;
+            case Metadata.AtOldOffset _, Metadata.OutOfReach _, Metadata.ToPutIn _ -> disk;
           };
       return new OnNode(node, facts, known.with(told), minor);
     }
@@ -273,7 +273,7 @@ public record ResourceView(
   }
 
   /** The conditions for bringing the resource up on that node. */
-  Set<Condition> ground(NodeName node) {
+  Set<Condition> lowerActive(NodeName node) {
     return near.filter(end -> end.active().equals(node))
         .map(end -> Set.of(Condition.active(end.lower(), node)))
         .orElse(Set.of());

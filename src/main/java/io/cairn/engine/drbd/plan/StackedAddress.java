@@ -44,12 +44,12 @@ record StackedAddress(ResourceView view, Context context) {
                   + ReplicationLink.stackedAddress(view.declared(), on.node(), context.cluster())));
     }
     commands.add(DrbdCommands.adjust(view.name()));
-    former(on).map(StackedAddress::remove).ifPresent(commands::add);
+    previous(on).map(StackedAddress::remove).ifPresent(commands::add);
     return List.copyOf(commands);
   }
 
   /** The address that DRBD used until now, unless the cluster file uses it elsewhere. */
-  private Optional<IpAddress> former(ResourceView.OnNode on) {
+  private Optional<IpAddress> previous(ResourceView.OnNode on) {
     return hasEnd(on.node())
         ? view.file(on.node()).stream()
             .flatMap(file -> file.ends().stream())

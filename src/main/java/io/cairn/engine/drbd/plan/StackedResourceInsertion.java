@@ -222,7 +222,7 @@ public record StackedResourceInsertion(ResourceView view, Context context) {
         .check(view.guards().isDown())
         .needs(stopped())
         .needs(Condition.shrunk(upper.name(), node()))
-        .needs(view.ground(node()))
+        .needs(view.lowerActive(node()))
         .needs(ResourceSetup.configured(view.name(), node()))
         .provides(ResourceSetup.metadata(view.name(), node()))
         .build();

@@ -29,7 +29,7 @@ public sealed interface Metadata {
    * Still at the former end of a grown disk, before the resize; found again when the resource comes
    * up.
    */
-  record AtFormerEnd() implements Metadata {}
+  record AtOldOffset() implements Metadata {}
 
   /**
    * No usable metadata, on a device whose data belongs to the declared upper layers. The resource

@@ -95,7 +95,7 @@ public record ResourceFacts(
         disk.metadata() instanceof Metadata.None
                 && disk.kernelPath().isPresent()
                 && growing.isPresent()
-            ? disk.with(new Metadata.AtFormerEnd())
+            ? disk.with(new Metadata.AtOldOffset())
             : disk,
         mark.isEmpty() ? Optional.empty() : Optional.of(HolderMark.parse(String.join("\n", mark))),
         values(lines, "text " + DrbdPaths.roles(resource)).toList(),

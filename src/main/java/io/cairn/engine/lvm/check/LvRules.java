@@ -108,7 +108,7 @@ public record LvRules(
                 node,
                 layers.name()
                     + "/"
-                    + facts.former(layers.name(), layer.name()).orElse(layer.name())))
+                    + facts.previousName(layers.name(), layer.name()).orElse(layer.name())))
         .saw(
             "a logical volume of that name, type " + volume.type(),
             "none, or one with the tag " + tag())

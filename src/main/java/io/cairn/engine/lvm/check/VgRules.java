@@ -153,10 +153,10 @@ public record VgRules(VgLayers layers, NodeName node, Context context, LvmFacts 
 
   private List<Finding> extension(VgExtension more) {
     List<Finding> findings = new ArrayList<>();
-    for (Below.Ground ground : more.grounds()) {
+    for (Below.Backing backing : more.backings()) {
       boolean isMissing =
-          ground instanceof Below.OnDisk(var path) && facts.node().blocks().at(path).isEmpty();
-      DevicePath device = context.device(ground, node);
+          backing instanceof Below.OnDisk(var path) && facts.node().blocks().at(path).isEmpty();
+      DevicePath device = context.device(backing, node);
       (isMissing ? Optional.of(notThere(device)) : occupied(device)).ifPresent(findings::add);
     }
     return findings;
@@ -182,7 +182,8 @@ public record VgRules(VgLayers layers, NodeName node, Context context, LvmFacts 
   /** The declared disks that are missing on the node. */
   private List<DevicePath> missingDisks() {
     return context.cluster().allBelow(layers.group(), node).stream()
-        .flatMap(ground -> ground instanceof Below.OnDisk(var path) ? Stream.of(path) : Stream.of())
+        .flatMap(
+            backing -> backing instanceof Below.OnDisk(var path) ? Stream.of(path) : Stream.of())
         .filter(path -> facts.node().blocks().at(path).isEmpty())
         .toList();
   }

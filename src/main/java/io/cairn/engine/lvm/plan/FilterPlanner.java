@@ -44,7 +44,7 @@ public record FilterPlanner(
 
   /** One step, and a second one after a physical volume gets its new name or device. */
   public List<Step> steps() {
-    PvVisibility during = view.during(facts.former()).before(lifted);
+    PvVisibility during = view.during(facts.renames()).before(lifted);
     if (during.equals(view) || isSwitched()) {
       return step(view).map(step -> step.provides(set(node)).build()).stream().toList();
     }
@@ -58,7 +58,9 @@ public record FilterPlanner(
 
   /** Whether an earlier attempt to insert a layer below a group has already switched the filter. */
   private boolean isSwitched() {
-    return !lifted.isEmpty() && facts.former().isEmpty() && LvmConfig.view(view).isIn(facts.node());
+    return !lifted.isEmpty()
+        && facts.renames().isEmpty()
+        && LvmConfig.view(view).isIn(facts.node());
   }
 
   private Step after() {

@@ -4,7 +4,7 @@ import static io.cairn.engine.lvm.state.FilterPattern.Verdict.ACCEPT;
 import static io.cairn.engine.lvm.state.FilterPattern.Verdict.REJECT;
 
 import io.cairn.engine.Context;
-import io.cairn.engine.fact.FormerNames.Former;
+import io.cairn.engine.fact.PreviousNames.Rename;
 import io.cairn.engine.lvm.state.DeviceFilter;
 import io.cairn.engine.lvm.state.FilterPattern;
 import io.cairn.engine.lvm.state.LvmPaths;
@@ -69,11 +69,11 @@ public record PvVisibility(
    * The view during a rename. The former name would be hidden like any other volume, so both names
    * are accepted, and the group is found whenever the node stops in between.
    */
-  PvVisibility during(List<Former> former) {
+  PvVisibility during(List<Rename> renames) {
     List<DevicePath> either = new ArrayList<>(physicalVolumes);
-    former.stream()
+    renames.stream()
         .filter(one -> physicalVolumes.contains(one.to()))
-        .map(Former::from)
+        .map(Rename::from)
         .forEach(either::add);
     return new PvVisibility(either, hidden, groups, nesting);
   }
@@ -106,7 +106,7 @@ public record PvVisibility(
   static boolean isOverVolume(Layer group, NodeName node, Cluster cluster) {
     return cluster.allBelow(group, node).stream()
         .anyMatch(
-            ground -> ground instanceof Below.OnLayer(var name) && isVolume(cluster.layer(name)));
+            backing -> backing instanceof Below.OnLayer(var name) && isVolume(cluster.layer(name)));
   }
 
   private static boolean isVolume(Layer layer) {

@@ -228,9 +228,9 @@ public final class VgPlanner {
                 hidden ? list(devices) + " cannot be read yet" : "the volume group does not exist")
             .effect(Effect.DESTRUCTIVE);
     List<Guard> blank = new ArrayList<>(List.of(guards.isAbsent()));
-    for (Below.Ground ground : context.cluster().allBelow(layers.group(), node)) {
-      isTheOneMeant(ground).forEach(step::guard);
-      blank.addAll(isBlank(ground));
+    for (Below.Backing backing : context.cluster().allBelow(layers.group(), node)) {
+      isTheOneMeant(backing).forEach(step::guard);
+      blank.addAll(isBlank(backing));
     }
     (hidden ? List.of(unless.easedGuard(blank)) : blank).forEach(step::guard);
     List<Command> commands = new ArrayList<>();
@@ -262,9 +262,9 @@ public final class VgPlanner {
                 "declared in the file, but not in the volume group yet")
             .effect(Effect.DESTRUCTIVE)
             .guard(guards.isOurs());
-    for (Below.Ground ground : more.grounds()) {
-      isTheOneMeant(ground).forEach(step::guard);
-      isBlank(ground).forEach(step::guard);
+    for (Below.Backing backing : more.backings()) {
+      isTheOneMeant(backing).forEach(step::guard);
+      isBlank(backing).forEach(step::guard);
     }
     step.runs(LvmPaths.started(layers.name()).begin(added));
     if (LvmPaths.started(layers.name()).isThere(facts.node())) {
@@ -283,11 +283,11 @@ public final class VgPlanner {
     return devices.stream().map(DevicePath::text).collect(Collectors.joining(", "));
   }
 
-  private List<Guard> isTheOneMeant(Below.Ground ground) {
-    DevicePath device = context.device(ground, node);
+  private List<Guard> isTheOneMeant(Below.Backing backing) {
+    DevicePath device = context.device(backing, node);
     List<Guard> all = new ArrayList<>();
     all.add(Guard.that(device + " is a block device", "[ -b " + Shell.quote(device.text()) + " ]"));
-    if (ground instanceof Below.OnLayer(var name)) {
+    if (backing instanceof Below.OnLayer(var name)) {
       all.addAll(DeviceIdentity.guards(context.cluster().layer(name), device));
     }
     facts
@@ -301,13 +301,13 @@ public final class VgPlanner {
   }
 
   /** The device is unused and blank. */
-  private List<Guard> isBlank(Below.Ground ground) {
-    DevicePath device = context.device(ground, node);
+  private List<Guard> isBlank(Below.Backing backing) {
+    DevicePath device = context.device(backing, node);
     List<Guard> all = new ArrayList<>();
     all.add(BlankDevice.isUnused(device));
     all.add(Guard.isClosed(device));
     all.add(guards.isBlankOrBegun(device));
-    if (BlankDevice.isToBeProven(ground, context.cluster())) {
+    if (BlankDevice.isToBeProven(backing, context.cluster())) {
       all.add(guards.isZeroOrBegun(device));
     }
     return all;

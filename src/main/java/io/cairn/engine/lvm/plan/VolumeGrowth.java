@@ -86,7 +86,7 @@ public record VolumeGrowth(VgLayers layers, NodeName node, Context context, LvmF
     List<DevicePath> grown =
         context.cluster().allBelow(layers.group(), node).stream()
             .filter(this::hasGrown)
-            .map(ground -> context.device(ground, node))
+            .map(backing -> context.device(backing, node))
             .toList();
     if (grown.isEmpty()) {
       return Optional.empty();
@@ -117,8 +117,8 @@ public record VolumeGrowth(VgLayers layers, NodeName node, Context context, LvmF
         : "; percentages are evaluated only once, so use 'cairn grow' to extend " + names;
   }
 
-  private boolean hasGrown(Below.Ground ground) {
-    return VgCapacity.grown(ground, layers.group(), node, context, facts).isPresent();
+  private boolean hasGrown(Below.Backing backing) {
+    return VgCapacity.grown(backing, layers.group(), node, context, facts).isPresent();
   }
 
   private static Guard wholeDevices(List<DevicePath> devices) {

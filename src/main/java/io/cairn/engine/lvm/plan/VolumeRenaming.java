@@ -37,7 +37,7 @@ public record VolumeRenaming(VgLayers layers, NodeName node, Context context, Lv
     List<Step> steps = new ArrayList<>();
     for (Layer layer : layers.all()) {
       facts
-          .former(layers.name(), layer.name())
+          .previousName(layers.name(), layer.name())
           .flatMap(
               was -> facts.volume(layers.name(), layer.name().text()).map(v -> step(layer, was, v)))
           .ifPresent(steps::add);
@@ -95,7 +95,7 @@ public record VolumeRenaming(VgLayers layers, NodeName node, Context context, Lv
   /** The reason why a volume cannot be renamed; empty if it can be, or already is. */
   public Optional<Finding> obstacle(Layer layer, Lv there) {
     return facts
-        .former(layers.name(), layer.name())
+        .previousName(layers.name(), layer.name())
         .flatMap(
             was ->
                 AttachedCache.of(there, facts)

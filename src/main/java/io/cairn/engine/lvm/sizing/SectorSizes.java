@@ -5,7 +5,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.graph.Below;
-import io.cairn.graph.Below.Ground;
+import io.cairn.graph.Below.Backing;
 import io.cairn.graph.Layer;
 import io.cairn.graph.NodeName;
 import io.cairn.graph.unit.Size;
@@ -25,8 +25,8 @@ public record SectorSizes(Layer.VolumeGroup group, NodeName node, Context contex
   /** The finding if the group's declared devices have different sector sizes. */
   public Optional<Finding> mixed() {
     Map<String, Size> sizes = new LinkedHashMap<>();
-    for (Ground ground : context.cluster().allBelow(group, node)) {
-      of(ground).ifPresent(size -> sizes.put(ground.text(), size));
+    for (Backing backing : context.cluster().allBelow(group, node)) {
+      of(backing).ifPresent(size -> sizes.put(backing.text(), size));
     }
     if (Set.copyOf(sizes.values()).size() < 2) {
       return Optional.empty();
@@ -47,16 +47,16 @@ public record SectorSizes(Layer.VolumeGroup group, NodeName node, Context contex
                     + " --set-sector-size."));
   }
 
-  private boolean hasDevice(Ground ground) {
-    return !(ground instanceof Below.OnLayer(var name)
+  private boolean hasDevice(Backing backing) {
+    return !(backing instanceof Below.OnLayer(var name)
         && (context.cluster().layer(name) instanceof Layer.VolumeGroup
             || context.cluster().layer(name) instanceof Layer.ThinPool));
   }
 
-  private Optional<Size> shown(Ground ground) {
+  private Optional<Size> shown(Backing backing) {
     return context
         .facts(node)
-        .flatMap(facts -> facts.blocks().at(context.device(ground, node)))
+        .flatMap(facts -> facts.blocks().at(context.device(backing, node)))
         .flatMap(device -> device.sector());
   }
 
@@ -64,12 +64,12 @@ public record SectorSizes(Layer.VolumeGroup group, NodeName node, Context contex
    * The sector size that the node reports. A device yet to be created gets the largest of its lower
    * devices, as in the kernel.
    */
-  private Optional<Size> of(Ground ground) {
-    Optional<Size> there = hasDevice(ground) ? shown(ground) : Optional.empty();
-    if (there.isPresent() || !(ground instanceof Below.OnLayer(var name))) {
+  private Optional<Size> of(Backing backing) {
+    Optional<Size> there = hasDevice(backing) ? shown(backing) : Optional.empty();
+    if (there.isPresent() || !(backing instanceof Below.OnLayer(var name))) {
       return there;
     }
-    List<Ground> below = context.cluster().allBelow(context.cluster().layer(name), node);
+    List<Backing> below = context.cluster().allBelow(context.cluster().layer(name), node);
     return below.stream().flatMap(lower -> of(lower).stream()).max(Comparator.naturalOrder());
   }
 }

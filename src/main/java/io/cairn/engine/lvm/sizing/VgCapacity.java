@@ -57,21 +57,21 @@ public record VgCapacity(
   private static Optional<VgCapacity> expected(
       Layer.VolumeGroup group, NodeName node, Context context) {
     Map<DevicePath, Extents> byDevice = new LinkedHashMap<>();
-    for (Below.Ground ground : context.cluster().allBelow(group, node)) {
-      Optional<Size> size = context.size(ground, node);
+    for (Below.Backing backing : context.cluster().allBelow(group, node)) {
+      Optional<Size> size = context.size(backing, node);
       if (size.isEmpty()) {
         return Optional.empty();
       }
       byDevice.put(
-          context.device(ground, node),
-          Extents.ofDevice(size.get(), dataStart(ground, node, context)));
+          context.device(backing, node),
+          Extents.ofDevice(size.get(), dataStart(backing, node, context)));
     }
     return Optional.of(new VgCapacity(sum(byDevice), byDevice, Optional.empty(), Map.of()));
   }
 
   /** On a striped device pvcreate(8) aligns the data to a full stripe; an md chunk is 512 KiB. */
-  private static Size dataStart(Below.Ground ground, NodeName node, Context context) {
-    Optional<Layer> provider = Neighbors.in(context.cluster()).provider(ground, node);
+  private static Size dataStart(Below.Backing backing, NodeName node, Context context) {
+    Optional<Layer> provider = Neighbors.in(context.cluster()).provider(backing, node);
     if (provider.isPresent()
         && provider.get() instanceof Layer.Raid raid
         && raid.level() != RaidLevel.RAID1) {
@@ -94,23 +94,23 @@ public record VgCapacity(
           .forEach(pv -> byDevice.put(device, new Extents(pv.extents())));
     }
     Extents total = group.total();
-    for (Below.Ground ground : context.cluster().allBelow(layer, node)) {
-      DevicePath device = context.device(ground, node);
-      Optional<Extents> grown = grown(ground, layer, node, context, facts);
+    for (Below.Backing backing : context.cluster().allBelow(layer, node)) {
+      DevicePath device = context.device(backing, node);
+      Optional<Extents> grown = grown(backing, layer, node, context, facts);
       if (grown.isPresent()) {
         Extents before = byDevice.getOrDefault(device, Extents.NONE);
         total = total.plus(grown.get().without(before));
         byDevice.put(device, grown.get());
       }
     }
-    for (Below.Ground ground : takenIn(layer, node, context, facts)) {
+    for (Below.Backing backing : takenIn(layer, node, context, facts)) {
       Optional<Extents> more =
           context
-              .size(ground, node)
-              .map(size -> Extents.ofDevice(size, dataStart(ground, node, context)));
+              .size(backing, node)
+              .map(size -> Extents.ofDevice(size, dataStart(backing, node, context)));
       if (more.isPresent()) {
         total = total.plus(more.get());
-        byDevice.put(context.device(ground, node), more.get());
+        byDevice.put(context.device(backing, node), more.get());
       }
     }
     return new VgCapacity(
@@ -121,10 +121,10 @@ public record VgCapacity(
             .collect(Collectors.toMap(Lv::name, Lv::size, (a, _) -> a)));
   }
 
-  private static List<Below.Ground> takenIn(
+  private static List<Below.Backing> takenIn(
       Layer.VolumeGroup layer, NodeName node, Context context, LvmFacts facts) {
     return VgExtension.of(new VgLayers(layer, context.cluster()), node, context, facts)
-        .map(VgExtension::grounds)
+        .map(VgExtension::backings)
         .orElseGet(List::of);
   }
 
@@ -133,26 +133,26 @@ public record VgCapacity(
    * empty if that changes nothing.
    */
   public static Optional<Extents> grown(
-      Below.Ground ground,
+      Below.Backing backing,
       Layer.VolumeGroup layer,
       NodeName node,
       Context context,
       LvmFacts facts) {
-    DevicePath device = context.device(ground, node);
+    DevicePath device = context.device(backing, node);
     return facts.members(layer.name()).stream()
         .filter(pv -> !layer.isExisting() && isAt(pv, device, facts.node()))
         .findFirst()
         .flatMap(
             pv ->
                 context
-                    .sizeGrown(ground, node)
-                    .map(size -> Extents.ofDevice(size, start(pv, ground, node, context)))
+                    .sizeGrown(backing, node)
+                    .map(size -> Extents.ofDevice(size, start(pv, backing, node, context)))
                     .filter(extents -> extents.count() > pv.extents()));
   }
 
   // LVM aligns the data to the device's optimal I/O size, such as the chunk of a thin pool
-  private static Size start(Pv pv, Below.Ground ground, NodeName node, Context context) {
-    return pv.start().orElseGet(() -> dataStart(ground, node, context));
+  private static Size start(Pv pv, Below.Backing backing, NodeName node, Context context) {
+    return pv.start().orElseGet(() -> dataStart(backing, node, context));
   }
 
   /** Whether the physical volume is on that device, under any of its paths. */

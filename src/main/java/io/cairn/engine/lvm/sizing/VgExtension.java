@@ -16,11 +16,11 @@ import java.util.Optional;
  * The declared devices that a group of Cairn's does not use yet, provided that all its current
  * devices are declared. They are added to the group, for example to replace a lost device.
  *
- * @param grounds at least one
+ * @param backings at least one
  */
-public record VgExtension(List<Below.Ground> grounds) {
+public record VgExtension(List<Below.Backing> backings) {
   public VgExtension {
-    grounds = List.copyOf(grounds);
+    backings = List.copyOf(backings);
   }
 
   /** The extension; empty if no device is to be added, or that is unknown. */
@@ -46,11 +46,11 @@ public record VgExtension(List<Below.Ground> grounds) {
         || isElsewhere) {
       return Optional.empty();
     }
-    List<Below.Ground> grounds =
+    List<Below.Backing> backings =
         context.cluster().allBelow(layers.group(), node).stream()
-            .filter(ground -> isNoMember(context.device(ground, node), members, facts))
+            .filter(backing -> isNoMember(context.device(backing, node), members, facts))
             .toList();
-    return grounds.isEmpty() ? Optional.empty() : Optional.of(new VgExtension(grounds));
+    return backings.isEmpty() ? Optional.empty() : Optional.of(new VgExtension(backings));
   }
 
   private static boolean isNoMember(DevicePath device, List<Pv> members, LvmFacts facts) {
@@ -59,6 +59,6 @@ public record VgExtension(List<Below.Ground> grounds) {
 
   /** The devices to add. */
   public List<DevicePath> devices(Context context, NodeName node) {
-    return grounds.stream().map(ground -> context.device(ground, node)).toList();
+    return backings.stream().map(backing -> context.device(backing, node)).toList();
   }
 }

@@ -1,6 +1,6 @@
 package io.cairn.engine.lvm.state;
 
-import io.cairn.engine.fact.FormerNames.Former;
+import io.cairn.engine.fact.PreviousNames.Rename;
 import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.graph.unit.Size;
 import java.util.List;
@@ -107,22 +107,22 @@ public record Lv(
   record WritecacheUse(Size held, boolean isCleaning) {}
 
   /** This volume with the declared names, for itself and for the volumes that it refers to. */
-  Lv withNewNames(List<Former> names) {
+  Lv withNewNames(List<Rename> names) {
     Lv named = this;
-    for (Former former : names) {
-      if (group.equals(former.group().text())) {
-        named = named.named(former);
+    for (Rename rename : names) {
+      if (group.equals(rename.group().text())) {
+        named = named.named(rename);
       }
     }
     return named;
   }
 
   /** An internal volume is named after its owner, a snapshot after its origin. */
-  private Lv named(Former former) {
+  private Lv named(Rename rename) {
     String own =
         visibility == Visibility.INTERNAL
-            ? former.follow(name, "_")
-            : tags.contains(SnapshotTags.TAG) ? former.follow(name, ".") : exactly(name, former);
+            ? rename.follow(name, "_")
+            : tags.contains(SnapshotTags.TAG) ? rename.follow(name, ".") : exactly(name, rename);
     return new Lv(
         group,
         own,
@@ -132,8 +132,8 @@ public record Lv(
         size,
         attributes,
         tags,
-        pool.map(it -> exactly(it, former)),
-        origin.map(it -> exactly(it, former)),
+        pool.map(it -> exactly(it, rename)),
+        origin.map(it -> exactly(it, rename)),
         metadata,
         chunk,
         fill,
@@ -145,8 +145,8 @@ public record Lv(
         devices);
   }
 
-  private static String exactly(String name, Former former) {
-    return name.equals(former.was().text()) ? former.name().text() : name;
+  private static String exactly(String name, Rename rename) {
+    return name.equals(rename.was().text()) ? rename.name().text() : name;
   }
 
   /** Whether the volume has the cling allocation policy (third character of the attributes). */

@@ -1,7 +1,7 @@
 package io.cairn.engine.lvm.state;
 
-import io.cairn.engine.fact.FormerNames.Former;
 import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.fact.PreviousNames.Rename;
 import io.cairn.engine.fact.Seen;
 import io.cairn.graph.DevicePath;
 import io.cairn.graph.Layer;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param volumes by their declared names, without those {@code left} by an interrupted pool
  *     creation
- * @param former the names that some of these still have on the node (decision 0019)
+ * @param renames the names that some of these still have on the node (decision 0019)
  */
 public record LvmFacts(
     NodeFacts node,
@@ -28,7 +28,7 @@ public record LvmFacts(
     Seen<List<Vg>> groups,
     Seen<List<Lv>> volumes,
     List<Lv> left,
-    List<Former> former,
+    List<Rename> renames,
     Seen<EffectiveSettings> settings,
     List<LvmWarning> complaints) {
   public static final String SETTINGS_PROBE = "lvm:settings";
@@ -43,7 +43,7 @@ public record LvmFacts(
 
   public LvmFacts {
     left = List.copyOf(left);
-    former = List.copyOf(former);
+    renames = List.copyOf(renames);
     complaints = List.copyOf(complaints);
   }
 
@@ -55,7 +55,7 @@ public record LvmFacts(
     Reply notAsked = new Reply(1, "", "not probed");
     Reply pvs = node.reply(PVS_PROBE).orElse(notAsked);
     Seen<List<Lv>> volumes = LvmReport.volumes(node.reply(LVS_PROBE).orElse(notAsked));
-    List<Former> former = former(node, volumes.found().orElse(List.of()));
+    List<Rename> renames = renames(node, volumes.found().orElse(List.of()));
     return new LvmFacts(
         node,
         LvmReport.physicalVolumes(pvs),
@@ -64,13 +64,13 @@ public record LvmFacts(
             all ->
                 all.stream()
                     .filter(volume -> !isLeft(volume, node))
-                    .map(volume -> volume.withNewNames(former))
+                    .map(volume -> volume.withNewNames(renames))
                     .toList()),
         volumes.found().stream()
             .flatMap(List::stream)
             .filter(volume -> isLeft(volume, node))
             .toList(),
-        former,
+        renames,
         EffectiveSettings.parse(node.reply(SETTINGS_PROBE).orElse(notAsked)),
         LvmWarning.parse(
             Stream.of(PVS_PROBE, VGS_PROBE, LVS_PROBE, SETTINGS_PROBE)
@@ -81,10 +81,10 @@ public record LvmFacts(
                 .collect(Collectors.joining("\n"))));
   }
 
-  private static List<Former> former(NodeFacts node, List<Lv> volumes) {
-    return node.formerNames().all().stream()
-        .filter(former -> isThere(volumes, former.group(), former.was()))
-        .filter(former -> !isThere(volumes, former.group(), former.name()))
+  private static List<Rename> renames(NodeFacts node, List<Lv> volumes) {
+    return node.previousNames().all().stream()
+        .filter(rename -> isThere(volumes, rename.group(), rename.was()))
+        .filter(rename -> !isThere(volumes, rename.group(), rename.name()))
         .toList();
   }
 
@@ -93,10 +93,10 @@ public record LvmFacts(
   }
 
   /** The volume's former name on the node; empty if it has the declared one. */
-  public Optional<LayerName> former(LayerName group, LayerName name) {
-    return former.stream()
+  public Optional<LayerName> previousName(LayerName group, LayerName name) {
+    return renames.stream()
         .filter(one -> one.group().equals(group) && one.name().equals(name))
-        .map(Former::was)
+        .map(Rename::was)
         .findFirst();
   }
 

@@ -229,7 +229,7 @@ class NodeScriptTest {
 
   /** The peer may have taken over while this node was off. */
   @Test
-  void aFormerPrimaryIsNotPromotedWithoutThePeerOnItsOldMark() throws Exception {
+  void aPreviousPrimaryIsNotPromotedWithoutThePeerOnItsOldMark() throws Exception {
     String alone = "WFConnection ro:Secondary/Unknown ds:UpToDate/DUnknown C r-----";
     Path mark = Files.createDirectory(folder.resolve("holder")).resolve("r0");
     Files.writeString(mark, "since 2026-01-01T00:00:00Z\n");

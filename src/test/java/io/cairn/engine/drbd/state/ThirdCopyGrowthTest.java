@@ -235,7 +235,7 @@ class ThirdCopyGrowthTest {
   }
 
   @Test
-  void bothNodesOfThePairKnowTheFormerEndBeforeEitherVolumeGrows() {
+  void bothNodesOfThePairKnowTheOldOffsetBeforeEitherVolumeGrows() {
     Context context = new Trio().context();
     NodeName near1 = new NodeName("near1");
     NodeName near2 = new NodeName("near2");

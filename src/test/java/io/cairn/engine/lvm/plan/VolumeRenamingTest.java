@@ -8,7 +8,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Stack;
 import io.cairn.engine.fact.DeviceNames;
-import io.cairn.engine.fact.FormerNames.Former;
+import io.cairn.engine.fact.PreviousNames.Rename;
 import io.cairn.engine.lvm.LvmEngine;
 import io.cairn.engine.lvm.Nodes;
 import io.cairn.engine.lvm.state.DeviceFilter;
@@ -84,8 +84,8 @@ class VolumeRenamingTest {
     DevicePath before = DeviceNames.mapped(group, new LayerName("cachedlv"));
     PvVisibility view =
         new PvVisibility(List.of(now), List.of(), List.of(), PvVisibility.Nesting.NESTED);
-    Former former = new Former(group, new LayerName("cachedlv"), new LayerName("slow"));
-    DeviceFilter during = view.during(List.of(former)).filter();
+    Rename rename = new Rename(group, new LayerName("cachedlv"), new LayerName("slow"));
+    DeviceFilter during = view.during(List.of(rename)).filter();
     assertThat(during.accepts(List.of(now.text()))).isTrue();
     assertThat(during.accepts(List.of(before.text(), "/dev/disk/by-id/dm-uuid-LVM-x"))).isTrue();
     assertThat(view.filter().accepts(List.of(before.text(), "/dev/disk/by-id/dm-uuid-LVM-x")))

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A node during a hand-over: the state of that, and the rest of the former configuration. */
-record FormerNode(NodeName name, ForeignServer server) {
-  /** The directory with the former configuration. */
+/** A node during a hand-over: the state of that, and the rest of the foreign configuration. */
+record ForeignNode(NodeName name, ForeignServer server) {
+  /** The directory with the foreign configuration. */
   static final String KEPT = "/var/lib/cairn/adopted";
 
   static final String DONE = KEPT + "/done";
@@ -31,7 +31,7 @@ record FormerNode(NodeName name, ForeignServer server) {
           "for file in %s %s %s; do [ ! -e $file ] || echo $file; done; sed 's/^/layer /' %s 2> /dev/null || true"
               .formatted(KEPT, DONE, CIB, LAYERS));
 
-  /** The former configuration is read only until the hand-over has ended. */
+  /** The foreign configuration is read only until the hand-over has ended. */
   static List<Probe> probes() {
     return Stream.concat(
             Stream.of(STATE),
@@ -44,7 +44,7 @@ record FormerNode(NodeName name, ForeignServer server) {
   }
 
   /** The reachable nodes that have a DRBD resource. */
-  static List<FormerNode> all(Context context) {
+  static List<ForeignNode> all(Context context) {
     Cluster cluster = context.cluster();
     return cluster.nodes().values().stream()
         .filter(node -> !DeclaredResources.on(cluster, node.name()).isEmpty())
@@ -52,7 +52,8 @@ record FormerNode(NodeName name, ForeignServer server) {
             node ->
                 context.facts(node.name()).stream()
                     .map(
-                        facts -> new FormerNode(node.name(), new ForeignServer(node.ssh(), facts))))
+                        facts ->
+                            new ForeignNode(node.name(), new ForeignServer(node.ssh(), facts))))
         .toList();
   }
 
@@ -102,14 +103,14 @@ record FormerNode(NodeName name, ForeignServer server) {
         .isPresent();
   }
 
-  /** The former CIB, live or stored; empty once it is removed, or Cairn's. */
+  /** The foreign CIB, live or stored; empty once it is removed, or Cairn's. */
   Optional<ForeignCib> cib() {
     return server
         .cib()
         .filter(cib -> cib.primitives().stream().anyMatch(it -> !it.id().matches("cairn[-_].*")));
   }
 
-  boolean runsFormerPacemaker() {
+  boolean runsForeignPacemaker() {
     return cib().isPresent() && server.runsPacemaker();
   }
 

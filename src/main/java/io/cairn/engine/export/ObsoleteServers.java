@@ -18,11 +18,11 @@ import java.util.regex.Pattern;
  * The servers whose last export has left the cluster file. Until the next apply, the target of
  * their DRBD resource still names them. They hold no data, and their clients must lose access.
  */
-final class FormerServers {
+final class ObsoleteServers {
   private static final Pattern WANTED =
       Pattern.compile("(?m)^Wants=((?:nfs-server|smbd|cairn-iscsi-[\\w.-]+)\\.service)$");
 
-  private FormerServers() {}
+  private ObsoleteServers() {}
 
   /** A new server may need the volume, or the port, of a former one. */
   static Condition removed(NodeName node) {

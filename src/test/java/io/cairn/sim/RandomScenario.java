@@ -6,7 +6,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /** The life of a cluster that was drawn from a seed, with what is done with it. */
-final class DrawnLife {
+final class RandomScenario {
   /** Every so manieth cluster has a third node. */
   private static final int WITH_THREE = 4;
 
@@ -23,7 +23,7 @@ final class DrawnLife {
   private final Scenario scenario;
   private Sketch sketch;
 
-  private DrawnLife(Scenario scenario, Sketch sketch) {
+  private RandomScenario(Scenario scenario, Sketch sketch) {
     this.scenario = scenario;
     this.sketch = sketch;
   }
@@ -35,7 +35,7 @@ final class DrawnLife {
     Changes changes = new Changes(chance, draw);
     try (Scenario scenario =
         new Scenario(seed, Scenario.cluster(first.text()), new Engines(Example.engines()))) {
-      DrawnLife life = new DrawnLife(scenario, first);
+      RandomScenario life = new RandomScenario(scenario, first);
       life.declare(first, "the first file");
       life.settle(WHILE_IT_IS_BUILT);
       for (int left = 1 + chance.nextInt(MOST_CHANGES); left > 0; left--) {

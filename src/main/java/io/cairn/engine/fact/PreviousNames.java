@@ -13,16 +13,16 @@ import java.util.List;
  * (decision 0019). The node's facts are read as if the volumes already had the new name, so every
  * engine plans for the state after the one step that renames them.
  */
-public record FormerNames(List<Former> all) {
+public record PreviousNames(List<Rename> all) {
   /** No volume is renamed. */
-  public static final FormerNames NONE = new FormerNames(List.of());
+  public static final PreviousNames NONE = new PreviousNames(List.of());
 
-  public FormerNames {
+  public PreviousNames {
     all = List.copyOf(all);
   }
 
   /** A volume of that group, with its former and its declared name. */
-  public record Former(LayerName group, LayerName was, LayerName name) {
+  public record Rename(LayerName group, LayerName was, LayerName name) {
     /** The volume's device path under the former name. */
     public DevicePath from() {
       return DeviceNames.mapped(group, was);
@@ -40,17 +40,17 @@ public record FormerNames(List<Former> all) {
   }
 
   /** The renames that are declared for the node. */
-  public static FormerNames on(NodeName node, Cluster cluster) {
-    List<Former> all = new ArrayList<>();
+  public static PreviousNames on(NodeName node, Cluster cluster) {
+    List<Rename> all = new ArrayList<>();
     for (Layer layer : cluster.bottomUpOn(node)) {
       layer
           .was()
           .flatMap(
               was ->
                   DeviceNames.group(layer, node, cluster)
-                      .map(group -> new Former(group, was, layer.name())))
+                      .map(group -> new Rename(group, was, layer.name())))
           .ifPresent(all::add);
     }
-    return all.isEmpty() ? NONE : new FormerNames(all);
+    return all.isEmpty() ? NONE : new PreviousNames(all);
   }
 }
