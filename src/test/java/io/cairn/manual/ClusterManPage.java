@@ -25,10 +25,7 @@ public final class ClusterManPage {
     all.add(Files.readString(Path.of("docs/cluster-file.md")));
     try (Stream<Path> layers = Files.list(Path.of("docs/layers"))) {
       for (Path layer : layers.sorted().toList()) {
-        all.add(
-            Files.readString(layer)
-                .replaceAll("(?m)^#", "##")
-                .replaceFirst("(?m)^Everything else.*$", ""));
+        all.add(Files.readString(layer).replaceAll("(?m)^#", "##"));
       }
     }
     all.page.heading("See also");

@@ -122,6 +122,8 @@ final class FilePage {
         + PageWriter.keys(Grammar.NETWORK)
         + "\n## A layer\n\nA layer's `type` determines its keys:\n\n"
         + types()
+        + "\n### Common keys\n\nThe page of each type says which of these keys it takes.\n\n"
+        + PageWriter.keys(PageWriter.COMMON_KEYS)
         + "\n"
         + OVER
         + "\n## Backup\n\n[backup.md](backup.md) explains backups and restores.\n\n"
@@ -147,9 +149,9 @@ final class FilePage {
                 type ->
                     "- ["
                         + type.preferredSpelling()
-                        + "](layers/"
-                        + type.word()
-                        + ".md): "
+                        + "]("
+                        + PageWriter.path(type)
+                        + "): "
                         + type.page().title())
             .collect(Collectors.joining("\n"))
         + "\n\nNot supported yet: "

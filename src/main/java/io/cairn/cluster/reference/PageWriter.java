@@ -8,16 +8,24 @@ import io.cairn.cluster.grammar.LayerType;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.grammar.Shape;
 import io.cairn.cluster.yaml.Problems;
+import io.cairn.graph.RaidLevel;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The pages about the cluster file and its layer types, in Markdown. */
 final class PageWriter {
   private static final String MADE =
       "<!-- Generated from the definitions in io.cairn.cluster; a test fails when it differs. -->\n\n";
+
+  /** The keys that most types share, and that the page of the cluster file describes once. */
+  static final List<Key> COMMON_KEYS =
+      type("ext4").form().keys().stream()
+          .filter(key -> key.name().matches("nodes|backup"))
+          .toList();
 
   private PageWriter() {}
 
@@ -26,45 +34,126 @@ final class PageWriter {
     SequencedMap<String, String> pages = new LinkedHashMap<>();
     pages.put("docs/cluster-file.md", FilePage.text());
     for (LayerType type : LayerGrammar.TYPES) {
-      pages.put("docs/layers/" + type.word() + ".md", layer(type));
+      pages.put("docs/" + path(type), isArray(type) ? arrays() : layer(type));
     }
     return pages;
   }
 
+  /** The page of a type, relative to the manual's directory. */
+  static String path(LayerType type) {
+    return "layers/" + (isArray(type) ? "raid" : type.word()) + ".md";
+  }
+
+  private static boolean isArray(LayerType type) {
+    return type.offers() == ProvidedKind.ARRAY;
+  }
+
+  private static LayerType type(String word) {
+    return LayerGrammar.TYPES.stream()
+        .filter(type -> type.word().equals(word))
+        .findFirst()
+        .orElseThrow();
+  }
+
   private static String layer(LayerType type) {
-    LayerPage page = type.page();
-    String backing = Problems.anyOf(type.allowedBelow().stream().map(ProvidedKind::noun).toList());
+    return page(
+        type.page().title() + ": `type: " + type.preferredSpelling() + "`", type, type.page());
+  }
+
+  /** One page for all RAID levels: a table of their differences, and the rest once. */
+  private static String arrays() {
+    LayerType mirror = type("raid1");
+    String levels =
+        Stream.of(RaidLevel.values())
+            .map(PageWriter::level)
+            .collect(
+                Collectors.joining(
+                    "\n", "| `type` | minimum members | description |\n|---|---|---|\n", ""));
+    LayerPage page =
+        new LayerPage(
+            "RAID arrays",
+            levels,
+            doneForAllLevels(),
+            mirror.page().refuses(),
+            mirror.page().example());
+    int least = RaidLevel.RAID1.leastMembers();
+    return page(page.title(), mirror, page)
+        .replace("at least " + least + ",", "at least the level's minimum,")
+        .replace("Fewer than " + least + " members", "Too few members");
+  }
+
+  private static String level(RaidLevel level) {
+    LayerPage page = type(level.word()).page();
+    String own =
+        page.does().stream()
+            .filter(line -> !doneForAllLevels().contains(line))
+            .collect(Collectors.joining(" "));
+    return "| `%s` | %d | %s %s |"
+        .formatted(level.word(), level.leastMembers(), page.about().replace('\n', ' '), own);
+  }
+
+  private static List<String> doneForAllLevels() {
+    List<LayerPage> pages =
+        LayerGrammar.TYPES.stream().filter(PageWriter::isArray).map(LayerType::page).toList();
+    return pages.getFirst().does().stream()
+        .filter(line -> pages.stream().allMatch(page -> page.does().contains(line)))
+        .toList();
+  }
+
+  private static String page(String heading, LayerType type, LayerPage page) {
     return MADE
         + "# "
-        + page.title()
-        + ": `type: "
-        + type.preferredSpelling()
-        + "`\n\n"
+        + heading
+        + "\n\n"
         + page.about()
         + "\n\n`over` can name "
-        + backing
+        + Problems.anyOf(type.allowedBelow().stream().map(ProvidedKind::noun).toList())
         + ".\n\n## Example\n\n"
         + code("layers:\n" + page.example().indent(2))
         + "\n## Keys\n\n"
-        + keys(type.form())
+        + layerKeys(type)
         + nested(type.form())
         + "\n## What Cairn does with it\n\n"
         + bullets(page.does())
         + "\n## What Cairn refuses\n\n"
-        + bullets(page.refuses())
-        + "\nEverything else is described in [the cluster file](../cluster-file.md).\n";
+        + bullets(page.refuses());
+  }
+
+  /**
+   * The type's own keys, and a link to its common ones. {@code type} is listed only for an alias.
+   */
+  private static String layerKeys(LayerType type) {
+    boolean hasAlias = !type.word().equals(type.preferredSpelling());
+    List<Key> keys =
+        type.form().keys().stream().filter(key -> hasAlias || !key.name().equals("type")).toList();
+    String common =
+        keys.stream()
+            .filter(PageWriter::isCommon)
+            .map(key -> "`" + key.name() + "`")
+            .collect(Collectors.joining(" and "));
+    return keys(keys.stream().filter(key -> !isCommon(key)).toList())
+        + (common.isEmpty()
+            ? ""
+            : "\nOf the [common keys](../cluster-file.md#common-keys), it takes " + common + ".\n");
+  }
+
+  private static boolean isCommon(Key key) {
+    return COMMON_KEYS.stream().map(PageWriter::row).anyMatch(row(key)::equals);
   }
 
   /** A table of keys. */
   static String keys(Form form) {
-    StringBuilder table = new StringBuilder();
-    table.append("| key | value | default | description |\n|---|---|---|---|\n");
-    for (Key key : form.keys()) {
-      String otherwise = key.otherwise().isEmpty() ? "none (required)" : key.otherwise();
-      table.append("| `").append(key.name()).append("` | ").append(shape(key));
-      table.append(" | ").append(otherwise).append(" | ").append(key.doc()).append(" |\n");
-    }
-    return table.toString();
+    return keys(form.keys());
+  }
+
+  static String keys(List<Key> keys) {
+    return "| key | value | default | description |\n|---|---|---|---|\n"
+        + keys.stream().map(PageWriter::row).collect(Collectors.joining());
+  }
+
+  private static String row(Key key) {
+    String otherwise = key.otherwise().isEmpty() ? "none (required)" : key.otherwise();
+    return "| `%s` | %s | %s | %s |\n".formatted(key.name(), shape(key), otherwise, key.doc());
   }
 
   /** The tables of keys for the form's nested mappings. */
