@@ -1,5 +1,7 @@
 package io.cairn.graph;
 
+import java.util.regex.Matcher;
+
 /**
  * The manual sections that messages refer to. As text, each is the path to open: {@code
  * docs/cluster-file.md} in a checkout, or the installed file if the property {@code cairn.docs}
@@ -9,6 +11,7 @@ package io.cairn.graph;
  */
 public enum Manual {
   CLUSTER_FILE("cluster-file.md", "The cluster file"),
+  MESSAGES("messages.md", "Messages"),
   DISK_WITH_DATA("troubleshooting.md", "A disk is not blank"),
   SYSTEM_DISKS("system-disks.md", "Use the disks that hold the operating system"),
   EXPORTS("exports.md", "NFS, SMB and iSCSI exports"),
@@ -43,6 +46,12 @@ public enum Manual {
   /** The examples, which are installed beside the manual. */
   public static String examples() {
     return directory().replaceFirst("docs$", "examples");
+  }
+
+  /** A text that was generated in a checkout, with the paths of this installation's pages. */
+  public static String withInstalledPaths(String text) {
+    return text.replaceAll(
+        "(?<![\\w/])docs(?=/[\\w/-]+\\.md)", Matcher.quoteReplacement(directory()));
   }
 
   private static String directory() {

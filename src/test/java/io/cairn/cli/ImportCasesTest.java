@@ -30,7 +30,7 @@ class ImportCasesTest {
             .run("import", "heartbeat", etc.resolve("ha.d").toString(), "-f", file.toString());
 
     assertThat(said.err()).isEmpty();
-    // the explanations of the findings are in docs/messages.md
+    // the explanations of the findings are in messages.txt
     String output =
         said.out()
             .replace(file.toString(), "FILE")

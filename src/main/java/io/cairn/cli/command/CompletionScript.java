@@ -145,7 +145,7 @@ final class CompletionScript {
     String label = argument.paramLabel();
     return switch (label) {
       case "NODE" -> Optional.of("nodes");
-      case "LAYER", "CONTAINER" -> Optional.of("layers");
+      case "LAYER", "LAYER|CODE", "CONTAINER" -> Optional.of("layers");
       case "FILE" -> Optional.of("cluster");
       case "SAVED" -> Optional.of("files");
       default -> Optional.of(label).filter(words -> words.contains("|"));
