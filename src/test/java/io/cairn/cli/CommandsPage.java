@@ -3,10 +3,10 @@ package io.cairn.cli;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Map.Entry;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
-import picocli.CommandLine.Help.Ansi;
 
-/** The page about the commands: what each says of itself with {@code --help}. */
+/** The list of commands, each with the first sentence of its help. */
 final class CommandsPage {
   private static final String HEAD =
       """
@@ -14,21 +14,28 @@ final class CommandsPage {
 
       # Commands
 
-      `cairn help COMMAND` and `cairn COMMAND --help` print the same. Options can stand before or after the command. What has a
-      `FILE` reads `cluster.yaml` without it. Facts go to standard output, everything else to standard error; with `--json`
-      standard output is JSON alone. Colours are left out with `NO_COLOR`, and where the output is no terminal.
+      For the options, exit codes and examples of a command, run `cairn help COMMAND`, `cairn COMMAND --help` or `man cairn-COMMAND`.
+
+      Options can stand before or after the command. The cluster file is `cluster.yaml`, unless `-f` names another. Results go to
+      standard output, and everything else to standard error; with `--json`, standard output has only JSON. There are no colors with
+      `NO_COLOR`, or if the output is not a terminal.
+
+      """;
+
+  private static final String TAIL =
+      """
 
       ## Completion
 
-      `source <(cairn completion bash)` in `~/.bashrc`, `source <(cairn completion zsh)` in `~/.zshrc` after `compinit`, or
-      `cairn completion fish | source` in `~/.config/fish/config.fish`. It completes commands, options, and the names of nodes and
-      layers, which it reads from the cluster file without starting Java, as far as that has one name a line.
+      Put `source <(cairn completion bash)` into `~/.bashrc`, `source <(cairn completion zsh)` into `~/.zshrc` after `compinit`, or
+      `cairn completion fish | source` into `~/.config/fish/config.fish`. The shell then completes commands and options, and the names
+      of nodes and layers if each has its own line in the cluster file.
 
       ## A part of a cluster
 
-      `--node` and `--target` choose a part of `plan`, `apply`, `runbook`, `status` and `diagram`; both can be
-      repeated, and both together mean the layers on these nodes. A chosen step brings every step that it needs, on whichever
-      layer and node. What comes with it and what is left out is named. docs/decisions/0006 says why.
+      `--node` and `--target` restrict `plan`, `apply`, `runbook`, `status` and `diagram` to some nodes or layers. Both can be
+      repeated; together they select those layers on those nodes. A selected step brings along every step that it needs, on any
+      layer and node ([rationale](decisions/0006-partial-plans.md)). The plan says what it has added, and what it has left out.
       """;
 
   private CommandsPage() {}
@@ -44,24 +51,12 @@ final class CommandsPage {
   }
 
   static String text(CommandLine program) {
-    StringBuilder page = new StringBuilder(HEAD);
-    commands(program)
-        .forEach(
-            (name, command) ->
-                page.append("\n## `")
-                    .append(name)
-                    .append("`\n\n```\n")
-                    .append(usage(command))
-                    .append("```\n"));
-    return page.toString();
-  }
-
-  private static String usage(CommandLine command) {
-    return command
-        .setUsageHelpWidth(100)
-        .getUsageMessage(Ansi.OFF)
-        .lines()
-        .map(String::stripTrailing)
-        .reduce("", (all, line) -> all + line + "\n");
+    return commands(program).values().stream()
+        .filter(command -> command.getSubcommands().isEmpty())
+        .map(CommandLine::getCommandSpec)
+        .map(
+            spec ->
+                "- `" + spec.qualifiedName() + "`: " + spec.usageMessage().description()[0] + "\n")
+        .collect(Collectors.joining("", HEAD, TAIL));
   }
 }

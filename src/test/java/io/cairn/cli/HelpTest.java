@@ -52,6 +52,15 @@ class HelpTest {
     Golden.check(Path.of("docs/commands.md"), CommandsPage.text(program()));
   }
 
+  /** The man pages have the words of every command; this has the layout on a terminal. */
+  @Test
+  void helpKeepsItsLayout() {
+    CommandLine move = Objects.requireNonNull(CommandsPage.commands(program()).get("cairn move"));
+    Golden.check(
+        "view/help-move.txt",
+        move.setUsageHelpWidth(100).getUsageMessage(CommandLine.Help.Ansi.OFF));
+  }
+
   @ParameterizedTest
   @MethodSource("commands")
   void commandSaysWhatItDoesAndShowsAnExample(String name) {
