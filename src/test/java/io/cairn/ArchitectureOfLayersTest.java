@@ -26,12 +26,12 @@ import org.junit.jupiter.api.Test;
 
 /** A new type of layer must not compile until every rule that concerns it has been decided. */
 class ArchitectureOfLayersTest {
-  /** It only describes a cluster: no plan or refusal depends on it. */
-  private static final String EXPLAIN = "io.cairn.view.explain";
-
   @Test
   void noSwitchOverLayersHasACatchAll() {
-    assertThat(classes().filter(ArchitectureOfLayersTest::hasCatchAll).map(JavaClass::getName))
+    assertThat(
+            ArchitectureTest.CAIRN.stream()
+                .filter(ArchitectureOfLayersTest::hasCatchAll)
+                .map(JavaClass::getName))
         .as("list the types in place of 'default' or 'case Layer _', or ask LayerTraits")
         .isEmpty();
   }
@@ -40,7 +40,7 @@ class ArchitectureOfLayersTest {
   @Test
   void noRuleLooksForDrbdDirectlyAbove() {
     assertThat(
-            classes()
+            ArchitectureTest.CAIRN.stream()
                 .filter(type -> !type.getPackageName().startsWith("io.cairn.engine.drbd"))
                 .flatMap(type -> type.getCodeUnits().stream())
                 .filter(method -> looksDirectlyAbove(method) && testsForDrbd(method))
@@ -48,10 +48,6 @@ class ArchitectureOfLayersTest {
         .as("ask Neighbors, which looks through intermediate layers")
         // the first finds a stacked resource; the second draws each layer
         .containsOnly("Cluster.thirdCopyOf", "Towers.block");
-  }
-
-  private static Stream<JavaClass> classes() {
-    return ArchitectureTest.CAIRN.stream().filter(type -> !type.getPackageName().equals(EXPLAIN));
   }
 
   private static boolean looksDirectlyAbove(JavaCodeUnit method) {

@@ -142,11 +142,11 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, boolean offlin
   private void await(
       ClusterFile file,
       NodeName node,
-      Optional<String> formerBoot,
+      Optional<String> previousBoot,
       Predicate<Context> isBack,
       String otherwise) {
     try (Session session = invocation.reading(file)) {
-      if (!new Upgrade(session.connection(), node).isBack(formerBoot, isBack)) {
+      if (!new Upgrade(session.connection(), node).isBack(previousBoot, isBack)) {
         throw new UserException(otherwise);
       }
     }

@@ -100,11 +100,11 @@ public record Upgrade(ClusterConnection site, NodeName node) {
   }
 
   /** Waits until the node has a new boot id and the cluster is healthy; false on timeout. */
-  public boolean isBack(Optional<String> formerBoot, Predicate<Context> isHealthy) {
+  public boolean isBack(Optional<String> previousBoot, Predicate<Context> isHealthy) {
     long start = System.nanoTime();
     while (System.nanoTime() - start < LIMIT.toNanos() && !site.isStopped()) {
       Optional<String> now = boot();
-      if (now.isPresent() && !now.equals(formerBoot) && isHealthy.test(site.glance())) {
+      if (now.isPresent() && !now.equals(previousBoot) && isHealthy.test(site.glance())) {
         return true;
       }
       try {

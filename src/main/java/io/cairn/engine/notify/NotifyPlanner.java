@@ -45,7 +45,7 @@ record NotifyPlanner(Cluster cluster, NodeName node, NodeFacts facts, Engines en
             Step.node("notify", "install", node)
                 .mark(isNew() ? PlanSymbol.CREATE : PlanSymbol.CHANGE)
                 .says(intent(receivers), reason)
-                .runs(stopFormer(receivers))
+                .runs(stopPrevious(receivers))
                 .runs(changed.stream().map(Command::put).toList())
                 .runs(
                     UnitCommands.enable(Watcher.UNIT),
@@ -76,7 +76,7 @@ record NotifyPlanner(Cluster cluster, NodeName node, NodeFacts facts, Engines en
    * Stops the watcher before its files change, so that an interrupted step is planned again, and
    * removes what belongs to former receivers.
    */
-  private List<Command> stopFormer(Notify receivers) {
+  private List<Command> stopPrevious(Notify receivers) {
     List<String> remove = new ArrayList<>(List.of("rm", "-rf", "--", Watcher.RUN + "/polled"));
     for (String channel : List.of("webhook", "mail")) {
       remove.add(Watcher.HOME + "/" + channel + ".error");

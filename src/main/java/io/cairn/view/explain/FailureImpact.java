@@ -62,7 +62,13 @@ record FailureImpact(List<Layer> fails, List<Layer> holds, List<Layer> uncached)
     return switch (layer) {
       case Layer.Raid array -> Optional.of(array.level());
       case Layer.Existing(_, _, _, ExistingDevice.Array(var level)) -> Optional.of(level);
-      case Layer _ -> Optional.empty();
+      case Layer.Existing _,
+          Layer.Partition _,
+          Layer.Lvm _,
+          Layer.Drbd _,
+          Layer.FileSystem _,
+          Layer.Top _ ->
+          Optional.empty();
     };
   }
 
@@ -136,7 +142,13 @@ record FailureImpact(List<Layer> fails, List<Layer> holds, List<Layer> uncached)
         case Layer.Drbd _ -> cluster.nodesOf(layer).size() > 1;
         case Layer.GlusterVolume volume ->
             ReplicaSet.of(volume, node, cluster).hasQuorum(other -> !other.equals(node));
-        case Layer _ -> level(layer).filter(level -> survives(layer, level)).isPresent();
+        case Layer.Existing _,
+            Layer.Partition _,
+            Layer.Raid _,
+            Layer.Lvm _,
+            Layer.FileSystem _,
+            Layer.Top _ ->
+            level(layer).filter(level -> survives(layer, level)).isPresent();
       };
     }
 

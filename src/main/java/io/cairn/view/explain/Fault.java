@@ -146,7 +146,14 @@ public sealed interface Fault {
             cluster.floatingIp(service).isEmpty()
                 && cluster.above(service).stream().noneMatch(Layer.Address.class::isInstance)
                 && cluster.node(node).ssh().address().filter(this::carries).isPresent();
-        case Layer _ -> false;
+        case Layer.Existing _,
+            Layer.Partition _,
+            Layer.Raid _,
+            Layer.Lvm _,
+            Layer.Drbd _,
+            Layer.FileSystem _,
+            Layer.Top _ ->
+            false;
       };
     }
   }

@@ -96,7 +96,7 @@ record LayerCommands(Layer layer, Cluster cluster, Engines engines) {
               .of(kept, Workload.class)
               .flatMap(engine -> engine.snapshotSource(kept, cluster))
               .flatMap(below -> below.equals(kept) ? Optional.of(kept) : keptBy(below));
-      case Layer _ -> Optional.empty();
+      case Layer.Existing _, Layer.Partition _, Layer.Raid _, Layer.Lvm _ -> Optional.empty();
     };
   }
 

@@ -19,7 +19,7 @@ import java.util.Optional;
  *
  * @param resource of three replicas, the stacked resource; of a group, the first member
  */
-record ResourceOutage(Baseline baseline, PacemakerOutlook pacemaker, Layer.Drbd resource) {
+record ResourceOutage(Baseline baseline, PacemakerPrediction pacemaker, Layer.Drbd resource) {
   Optional<Consequence> of(Fault fault) {
     NodeName node = fault.node();
     boolean votes = isAutomatic() && pacemaker.votes(node);

@@ -47,7 +47,7 @@ public record Risks(ClusterName cluster, boolean isLive, List<Scenario> scenario
   }
 
   private static Risks of(Baseline baseline) {
-    PacemakerOutlook pacemaker = PacemakerOutlook.of(baseline);
+    PacemakerPrediction pacemaker = PacemakerPrediction.of(baseline);
     return new Risks(
         baseline.cluster().name(),
         baseline.isLive(),
@@ -57,7 +57,7 @@ public record Risks(ClusterName cluster, boolean isLive, List<Scenario> scenario
   }
 
   private static List<Consequence> consequences(
-      Fault fault, Baseline baseline, PacemakerOutlook pacemaker) {
+      Fault fault, Baseline baseline, PacemakerPrediction pacemaker) {
     if (fault instanceof Fault.Link link && link.isBond() && baseline.isHealthy(link)) {
       return List.of(
           new Consequence(

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The reasons why Pacemaker might not handle a failure. Each completes "because ...". */
-record PacemakerOutlook(Baseline baseline, List<NodeName> members) {
+record PacemakerPrediction(Baseline baseline, List<NodeName> members) {
   /** The findings with which Pacemaker may not start a resource on another node. */
   private static final List<Code> NO_TAKEOVER =
       List.of(
@@ -26,13 +26,13 @@ record PacemakerOutlook(Baseline baseline, List<NodeName> members) {
           Code.HA_UNMANAGED,
           Code.HA_WITNESS_UNCONFIRMED);
 
-  PacemakerOutlook {
+  PacemakerPrediction {
     members = List.copyOf(members);
   }
 
-  static PacemakerOutlook of(Baseline baseline) {
+  static PacemakerPrediction of(Baseline baseline) {
     Cluster cluster = baseline.cluster();
-    return new PacemakerOutlook(
+    return new PacemakerPrediction(
         baseline,
         cluster.layers().values().stream()
             .filter(
