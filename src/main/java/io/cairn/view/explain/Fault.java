@@ -4,6 +4,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.DevicePath;
 import io.cairn.graph.Failover;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Neighbors;
 import io.cairn.graph.Network;
 import io.cairn.graph.NetworkName;
 import io.cairn.graph.Node;
@@ -144,7 +145,8 @@ public sealed interface Fault {
         case Layer.Guest guest -> guest.nics().stream().anyMatch(one -> carries(one.network()));
         case Layer.Service service ->
             cluster.floatingIp(service).isEmpty()
-                && cluster.above(service).stream().noneMatch(Layer.Address.class::isInstance)
+                && Neighbors.in(cluster).consumers(service).stream()
+                    .noneMatch(Layer.Address.class::isInstance)
                 && cluster.node(node).ssh().address().filter(this::carries).isPresent();
         case Layer.Existing _,
             Layer.Partition _,

@@ -8,6 +8,7 @@ import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystemFormat;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Neighbors;
 import io.cairn.graph.VmDisks;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -84,7 +85,7 @@ record LayerCommands(Layer layer, Cluster cluster, Engines engines) {
                   .flatMap(this::keptBy)
                   .map(of -> of instanceof Layer.Drbd ? of : kept);
       case Layer.Volume _ ->
-          cluster.above(kept).stream()
+          Neighbors.in(cluster).consumers(kept).stream()
                   .filter(Layer.Drbd.class::isInstance)
                   .allMatch(above -> isOnVolumes((Layer.Drbd) above))
               ? Optional.of(kept)
