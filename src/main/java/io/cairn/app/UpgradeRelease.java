@@ -133,10 +133,23 @@ public record UpgradeRelease(Invocation invocation, String release, boolean offl
   private boolean begin(ClusterFile file, NodeName node) {
     try (Session session = open(file)) {
       requireReady(session.survey(), node);
-      return MaintainNode.evacuate(session, node, MoveLayer.mode(offline)) == Result.DONE
+      return preventResetLoops(session, node)
+          && MaintainNode.evacuate(session, node, MoveLayer.mode(offline)) == Result.DONE
           && session.isComplete(session.connection().endMaintenanceMode())
           && install(session, node, new Upgrade(session.connection(), node).preparation());
     }
+  }
+
+  private static boolean preventResetLoops(Session session, NodeName next) {
+    List<NodeName> members = PacemakerOperations.members(session.cluster());
+    return !members.contains(next)
+        || runMonitored(
+            session,
+            Plan.of(
+                members.stream()
+                    .filter(node -> stage(session, node) == Stage.OLD)
+                    .map(node -> new ReleaseUpgrade(session.connection(), node).preventResetLoop())
+                    .toList()));
   }
 
   private static boolean install(Session session, NodeName node, Plan preparation) {

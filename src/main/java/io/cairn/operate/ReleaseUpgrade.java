@@ -11,6 +11,8 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.engine.systemd.UnitCommands;
+import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.NodeName;
 import io.cairn.plan.Plan;
@@ -44,6 +46,19 @@ public record ReleaseUpgrade(ClusterConnection site, NodeName node) {
           "no DRBD resource is primary on this node",
           "! grep -s ' ro:Primary/' /proc/drbd || exit 1");
 
+  /**
+   * A rejected Pacemaker stops Corosync, and exits with 100 (Pacemaker 2.1.5,
+   * daemons/pacemakerd/pcmkd_subdaemons.c, pcmk_shutdown_worker). SBD then resets the node, and
+   * would do so again after every boot.
+   */
+  private static final ManagedFile ON_REJECTION =
+      ManagedFile.whole(
+          Units.path("pacemaker.service") + ".d/cairn-release-upgrade.conf",
+          """
+          [Service]
+          ExecStopPost=/bin/sh -c '[ "$$EXIT_STATUS" = 100 ] || exit 0; systemctl --no-reload mask pacemaker.service corosync.service; sync --file-system /etc'
+          """);
+
   /** As release-stage.sh prints them. */
   public enum Stage {
     UNSUPPORTED,
@@ -70,6 +85,8 @@ public record ReleaseUpgrade(ClusterConnection site, NodeName node) {
     List<String> packages =
         new ArrayList<>(new NodeNeeds(engines.all()).packages(cluster, node, TARGET));
     packages.addAll(NodeNeeds.servicePackages(cluster, node));
+    // split off in Debian 13; PostgreSQL does not start without its zone, such as US/Eastern
+    packages.add("tzdata-legacy");
     // in Debian 13 it depends on every agent, and so on the SDKs of several clouds
     packages.add("fence-agents-");
     return packages;
@@ -116,6 +133,16 @@ public record ReleaseUpgrade(ClusterConnection site, NodeName node) {
         .map(line -> line.split(" ", 3)[1]);
   }
 
+  /** For each member with Debian 12, before any other gets Pacemaker 3. */
+  public Step preventResetLoop() {
+    return Step.node("release", "protect", node)
+        .says(
+            "Keep the cluster stack down if Pacemaker 3 rejects this node",
+            "its watchdog would reset the node again and again")
+        .runs(Command.put(ON_REJECTION), UnitCommands.RELOAD)
+        .build();
+  }
+
   /** Installs the prepared upgrade, or waits for the installation that is running. */
   public Plan install() {
     boolean isMember = PacemakerOperations.members(site.cluster()).contains(node);
@@ -123,6 +150,7 @@ public record ReleaseUpgrade(ClusterConnection site, NodeName node) {
         script("release-install.sh")
             .with("newSuite", NEW_SUITE)
             .with("units", isMember ? "pacemaker.service corosync.service" : "")
+            .with("onRejection", ON_REJECTION.path())
             .with("wrappers", AptCommands.WRAPPERS)
             .withShell("patiently", AptCommands.PATIENTLY)
             .text();

@@ -41,6 +41,7 @@ apt --fix-broken ${damaged:+--reinstall} --option=Dpkg::Use-Pty=false --option=D
   exit 1
 }
 ! dpkg --audit | grep . || exit 1
+rm -f @onRejection@
 [ -z "$units" ] || systemctl unmask $units
 sync
 cat /proc/sys/kernel/random/boot_id > "$state/installed"

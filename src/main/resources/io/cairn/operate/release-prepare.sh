@@ -47,7 +47,6 @@ apt --error-on=any update || refuse 'a package source has no Debian 13, or does 
   grep -s ' class="stonith"' /var/lib/pacemaker/cib/cib.xml | sed -n 's/.* type="fence_\([a-z0-9_]*\)".*/\1/p' | while read -r agent; do
     ! dpkg-query --search "/usr/sbin/fence_$agent" 2> /dev/null | grep -q '^fence-agents:' || echo "fence-agents-$agent" | tr _ -
   done
-  ! has postgresql-common || ! apt-cache --config-file="$state/apt.conf" show tzdata-legacy 2> /dev/null | grep -q . || echo tzdata-legacy
 } > "$state/packages"
 packages=$(cat "$state/packages")
 apt --simulate full-upgrade -- $packages > "$state/simulation" || refuse "$(cat "$state/simulation")"

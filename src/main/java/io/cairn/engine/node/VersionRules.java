@@ -70,9 +70,10 @@ final class VersionRules {
             .at(Location.of(names(versions)))
             .saw(name + ": " + list(versions), "the same version on all nodes")
             .because(
-                isPacemaker
-                    ? "If the last node with the older version reboots or is fenced, it cannot rejoin until it is upgraded."
-                    : "A node with the older version may be unable to take over from one with the newer.",
+                "A node with the older version may be unable to take over from one with the newer."
+                    + (isPacemaker
+                        ? " An older Pacemaker cannot rejoin the cluster once its last node has left."
+                        : ""),
                 "Finish the upgrade on the other nodes."));
   }
 

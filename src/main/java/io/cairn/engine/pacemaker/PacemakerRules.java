@@ -101,12 +101,13 @@ record PacemakerRules(Context context, Members members) {
   }
 
   private String howToStart(NodeName node, PacemakerFacts seen) {
+    if (PacemakerOperations.isTooOldToJoin(node, context)) {
+      return "The newer Pacemaker on the other nodes rejects this one. From Debian 12:\n  cairn upgrade --release 13";
+    }
     if (seen.isMasked()) {
       return "The units are masked, as during a release upgrade. To continue that:\n  cairn upgrade --release 13";
     }
-    return PacemakerOperations.isTooOldToJoin(node, context)
-        ? "The newer Pacemaker on the other nodes rejects this one. From Debian 12:\n  cairn upgrade --release 13"
-        : "'cairn apply' starts Pacemaker. To see why it stopped: journalctl -u corosync -u pacemaker";
+    return "'cairn apply' starts Pacemaker. To see why it stopped: journalctl -u corosync -u pacemaker";
   }
 
   private boolean hasPausedLayer() {

@@ -91,10 +91,10 @@ record MajorVersions(Layer.Service layer, Context context) {
     return TWO_NUMBERS.matcher(name).matches() ? 2 : 1;
   }
 
-  private Stream<String> older(NodeName node, NodeName active) {
+  private Stream<String> older(NodeName one, NodeName other) {
     Drift drift = new Drift(layer, context);
-    Map<String, String> newer = drift.versions(active);
-    Map<String, String> here = drift.versions(node);
+    Map<String, String> newer = drift.versions(other);
+    Map<String, String> here = drift.versions(one);
     return here.keySet().stream()
         .sorted()
         .filter(name -> layer.packages().contains(name) || name.endsWith("-server"))
@@ -102,7 +102,7 @@ record MajorVersions(Layer.Service layer, Context context) {
         .map(
             name ->
                 "%s is %s here and %s on %s"
-                    .formatted(name, here.get(name), newer.get(name), active));
+                    .formatted(name, here.get(name), newer.get(name), other));
   }
 
   private static int[] major(String name, Map<String, String> versions) {

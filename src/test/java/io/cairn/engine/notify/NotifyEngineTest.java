@@ -57,13 +57,16 @@ class NotifyEngineTest {
             members='db1 db2'
             witness=arbiter
             layers='vg-0 pool vol r0 data'
-            checks='arrays smart system_space workloads split_brains hung_disks pools backups membership bans'
+            checks='arrays smart system_space workloads split_brains hung_disks pools backups membership bans takeovers standbys'
             each_resource() {
               "$1" r0 automatic second db1 '10.1.0.5 10.0.254.1'
               :
             }
             each_pool() {
               "$1" pool vg--0-pool 90
+              :
+            }
+            each_standby() {
               :
             }
             each_workload() {
