@@ -75,7 +75,7 @@ public record ReleaseUpgrade(ClusterConnection site, NodeName node) {
 
   /** Empty if the node did not answer. */
   public Optional<Stage> stage() {
-    return site.ask(node, script("release-stage.sh").text())
+    return site.ask(node, stageScript())
         .filter(Reply::ok)
         .map(reply -> Stage.valueOf(reply.out().strip()));
   }
@@ -98,11 +98,7 @@ public record ReleaseUpgrade(ClusterConnection site, NodeName node) {
         .says("Check and download the upgrade to " + TARGET.name(), "requested")
         .runs(
             Command.script(AptCommands.PATIENTLY),
-            Command.script(
-                script("release-prepare.sh")
-                    .with("newSuite", NEW_SUITE)
-                    .withShell("packages", Shell.join(packages(site.cluster(), node, engines)))
-                    .text()))
+            Command.script(prepareScript(packages(site.cluster(), node, engines))))
         .build();
   }
 
@@ -146,14 +142,6 @@ public record ReleaseUpgrade(ClusterConnection site, NodeName node) {
   /** Installs the prepared upgrade, or waits for the installation that is running. */
   public Plan install() {
     boolean isMember = PacemakerOperations.members(site.cluster()).contains(node);
-    String install =
-        script("release-install.sh")
-            .with("newSuite", NEW_SUITE)
-            .with("units", isMember ? "pacemaker.service corosync.service" : "")
-            .with("onRejection", ON_REJECTION.path())
-            .with("wrappers", AptCommands.WRAPPERS)
-            .withShell("patiently", AptCommands.PATIENTLY)
-            .text();
     return Plan.of(
         List.of(
             Step.node("release", "install", node)
@@ -162,7 +150,7 @@ public record ReleaseUpgrade(ClusterConnection site, NodeName node) {
                 .effect(Effect.DISRUPTIVE)
                 .guard(IS_IDLE)
                 .runs(
-                    Command.put(ManagedFile.whole(STATE + "/install.sh", install)),
+                    Command.put(ManagedFile.whole(STATE + "/install.sh", installScript(isMember))),
                     Command.script(script("release-follow.sh").text()))
                 .build()));
   }
@@ -183,6 +171,27 @@ public record ReleaseUpgrade(ClusterConnection site, NodeName node) {
                     Command.exec("rm", "--force", "--recursive", "--", STATE + "/begun", STATE),
                     Command.exec("sync"))
                 .build()));
+  }
+
+  static String stageScript() {
+    return script("release-stage.sh").text();
+  }
+
+  static String prepareScript(List<String> packages) {
+    return script("release-prepare.sh")
+        .with("newSuite", NEW_SUITE)
+        .withShell("packages", Shell.join(packages))
+        .text();
+  }
+
+  static String installScript(boolean isMember) {
+    return script("release-install.sh")
+        .with("newSuite", NEW_SUITE)
+        .with("units", isMember ? "pacemaker.service corosync.service" : "")
+        .with("onRejection", ON_REJECTION.path())
+        .with("wrappers", AptCommands.WRAPPERS)
+        .withShell("patiently", AptCommands.PATIENTLY)
+        .text();
   }
 
   private static Script script(String name) {

@@ -49,7 +49,7 @@ apt --error-on=any update || refuse 'a package source has no Debian 13, or does 
   done
 } > "$state/packages"
 packages=$(cat "$state/packages")
-apt --simulate full-upgrade -- $packages > "$state/simulation" || refuse "$(cat "$state/simulation")"
+apt --quiet=1 --simulate full-upgrade -- $packages > "$state/simulation" || refuse "$(cat "$state/simulation")"
 grep -q '^Inst base-files .*(13[. ]' "$state/simulation" ||
   refuse "apt would not install Debian 13. The sources must name 'bookworm' or 'trixie', and no pin may prefer Debian 12."
 lost=$(awk '$1 == "Remv" { print $2 }' "$state/simulation" | grep -x -F -f "$state/packages" || true)

@@ -254,4 +254,27 @@ class ResourceAlertsTest {
             180 ok layer-recovered: db is no longer expected on db1 []
             """);
   }
+
+  @Test
+  void aStandbyThatWouldNotTakeOverIsReportedOutsideMaintenance() throws IOException {
+    assertThat(
+            run(
+                AUTOMATIC,
+                "db1",
+                """
+            mkdir /dev/shm; tool cibadmin '<cib/>'
+            result() {
+              tool crm_simulate "$(printf '%s\\n' '<fencing_action target="db1" op="reboot"/>' '<revised_cluster_status>' \\
+                '<node name="db2" id="2" standby="'$1'"/>' '<resource id="cairn-r0">' "${2-}" '</revised_cluster_status>')"
+            }
+            result true; pass 200
+            result false; pass 250
+            result false '<node name="db2" id="2"/>'; pass 60
+            """))
+        .isEqualTo(
+            """
+            420 warning failover-impossible: r0 would not fail over [cairn status]
+            480 ok failover-possible: r0 can run on db2 again []
+            """);
+  }
 }
