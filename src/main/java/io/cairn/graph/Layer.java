@@ -3,7 +3,6 @@ package io.cairn.graph;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NetworkName;
 import io.cairn.graph.name.NodeName;
-import io.cairn.graph.net.Endpoint;
 import io.cairn.graph.net.Subnet;
 import io.cairn.graph.policy.SnapshotSchedule;
 import io.cairn.graph.storage.AutoExtend;
@@ -310,7 +309,7 @@ public sealed interface Layer {
    * A workload at the top of a stack: a guest, a service or a floating IP. It provides no block
    * device.
    */
-  sealed interface Top extends Layer permits Guest, Address, Service, Export, Gluster {
+  sealed interface Top extends Layer permits Guest, Address, Application, Export, Gluster {
     /** Its identifying detail, as in {@code 10.1.0.20/24}; empty if the name is enough. */
     Optional<String> label();
 
@@ -551,7 +550,7 @@ public sealed interface Layer {
       Optional<LayerName> yields,
       List<ServiceFile> files,
       List<String> nodeSpecific)
-      implements Top {
+      implements Application {
     public Service {
       declaredNodes = List.copyOf(declaredNodes);
       files = List.copyOf(files);
@@ -559,19 +558,9 @@ public sealed interface Layer {
       packages = List.copyOf(packages);
     }
 
-    /** The client port from the readiness check; empty if there is none or it is on loopback. */
-    public Optional<Integer> port() {
-      return ready.flatMap(Readiness::endpoint).filter(at -> !at.isLoopback()).map(Endpoint::port);
-    }
-
     @Override
     public Optional<String> label() {
       return Optional.of(unit);
-    }
-
-    @Override
-    public List<String> properties() {
-      return ready.map(check -> "ready when " + check.text() + " answers").stream().toList();
     }
 
     @Override

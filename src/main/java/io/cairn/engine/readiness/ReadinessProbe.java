@@ -1,6 +1,7 @@
 package io.cairn.engine.readiness;
 
 import io.cairn.engine.systemd.Units;
+import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Readiness;
@@ -43,7 +44,7 @@ public final class ReadinessProbe {
   }
 
   /** The test of a service on its node; empty where it declares none. */
-  public static Optional<String> test(Layer.Service service, Cluster cluster) {
+  public static Optional<String> test(Application service, Cluster cluster) {
     String floatingIp = cluster.floatingIp(service).map(IpAddress::toString).orElse("");
     return service.ready().map(ready -> local(ready, floatingIp));
   }

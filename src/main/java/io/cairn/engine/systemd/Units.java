@@ -1,5 +1,6 @@
 package io.cairn.engine.systemd;
 
+import io.cairn.graph.Application;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
@@ -45,7 +46,7 @@ public final class Units {
       case Layer.VolumeGroup group -> Optional.of(group(group.name()));
       case Layer.Drbd drbd -> Optional.of("cairn-primary-" + drbd.name() + ".service");
       case Layer.FileSystem fileSystem -> Optional.of(mount(fileSystem.mount()));
-      case Layer.Service service -> Optional.of(service.unit());
+      case Application application -> Optional.of(application.unit());
       case Layer.Export export -> Optional.of(server(export, cluster));
       case Layer.GlusterVolume _ -> Optional.empty();
       case Layer.Machine machine -> Optional.of(own("machine", machine.name()));
