@@ -53,6 +53,9 @@ public enum Code implements MessageCode {
   CLOUD_NOT_IN_GROUP("CLOUD-04", "Instance is not in the anti-affinity group"),
   CLOUD_DIFFERS("CLOUD-05", "Cloud resource differs from the cluster file"),
 
+  COMPOSE_UNSUPPORTED("COMPOSE-01", "A Compose application cannot run here"),
+  COMPOSE_FILE_MISSING("COMPOSE-02", "The workstation lacks a file of a Compose application"),
+
   DISK_NOT_FOUND("DISK-01", "Disk not found"),
   DISK_NOT_BLANK("DISK-02", "Disk is not blank"),
   DISK_TOO_SMALL("DISK-03", "Partitions larger than the disk"),

@@ -177,7 +177,7 @@ public final class Runner {
     String input =
         switch (step.action()) {
           case Action.Run _ -> "";
-          case Action.Upload upload -> upload.input();
+          case Action.Upload upload -> upload.secret().input();
           case Action.Carry(var from, var read, _) -> {
             ScriptOutcome fetched = host(from).run("set -eu\n" + read.toShell(), "", _ -> {});
             if (!(fetched instanceof ScriptOutcome.Ended(Reply reply)) || !reply.ok()) {

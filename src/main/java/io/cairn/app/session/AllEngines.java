@@ -3,6 +3,7 @@ package io.cairn.app.session;
 import io.cairn.engine.Engines;
 import io.cairn.engine.address.AddressEngine;
 import io.cairn.engine.backup.BackupEngine;
+import io.cairn.engine.compose.ComposeEngine;
 import io.cairn.engine.disk.DiskEngine;
 import io.cairn.engine.disk.ExistingPartitions;
 import io.cairn.engine.drbd.DrbdEngine;
@@ -23,6 +24,7 @@ import io.cairn.engine.raid.RaidEngine;
 import io.cairn.engine.service.ServiceEngine;
 import io.cairn.engine.ups.UpsEngine;
 import io.cairn.handover.HandOverEngine;
+import io.cairn.operate.UpdateSnapshots;
 import java.util.List;
 
 /** The list of all engines. */
@@ -48,6 +50,7 @@ public final class AllEngines {
                 new AddressEngine(),
                 new GlusterEngine(),
                 new ServiceEngine(),
+                new ComposeEngine(UpdateSnapshots::of),
                 new ExportEngine(),
                 new PacemakerEngine(),
                 new BackupEngine(),

@@ -28,7 +28,7 @@ public final class ReadinessProbe {
   public static final int STARTING = 75;
 
   /** Seconds that a starting server may not answer, unless {@code ready-timeout} is longer. */
-  private static final long START_TIMEOUT = 300;
+  public static final long START_TIMEOUT = 300;
 
   /** The maximum wait in seconds for a server that reports that it is still starting. */
   private static final long RECOVERY_TIMEOUT = 3600;

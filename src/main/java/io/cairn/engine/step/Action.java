@@ -1,9 +1,6 @@
 package io.cairn.engine.step;
 
-import io.cairn.graph.ServiceFile;
 import io.cairn.graph.name.NodeName;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 
 /** The action of a step. */
@@ -22,20 +19,6 @@ public sealed interface Action {
    */
   record Carry(NodeName from, Command read, Command write) implements Action {}
 
-  /**
-   * A secret file of the workstation: its text, in Base64, is the standard input of {@code write}.
-   * It is never shown, logged or journalled.
-   */
-  record Upload(ServiceFile secret, Command write) implements Action {
-    /** The file's path on the workstation. */
-    public String from() {
-      return secret.from().orElseThrow();
-    }
-
-    /** The standard input of {@code write}. */
-    public String input() {
-      return Base64.getEncoder()
-          .encodeToString(secret.text().orElseThrow().getBytes(StandardCharsets.UTF_8));
-    }
-  }
+  /** A secret of the workstation, which is the standard input of {@code write}. */
+  record Upload(Payload secret, Command write) implements Action {}
 }

@@ -185,6 +185,10 @@ public record Step(
 
     /** Makes the step copy a secret from the workstation. */
     public Builder uploads(ServiceFile secret, Command write) {
+      return uploads(Payload.of(secret), write);
+    }
+
+    public Builder uploads(Payload secret, Command write) {
       carried = Optional.of(new Action.Upload(secret, write));
       return this;
     }

@@ -106,7 +106,10 @@ final class PlanCommands {
       case Action.Run(var commands) ->
           labelled(lines, "run", commands.stream().map(this::shell).flatMap(List::stream).toList());
       case Action.Upload upload -> {
-        text(lines, "upload", "the secret in " + upload.from() + ", which Cairn does not show:");
+        text(
+            lines,
+            "upload",
+            "the secret in " + upload.secret().from() + ", which Cairn does not show:");
         labelled(lines, "", prompt("$ ", upload.write()));
       }
       case Action.Carry(var from, var read, var write) -> {

@@ -134,7 +134,9 @@ public final class PlanJson {
     switch (action) {
       case Action.Run(var commands) -> json.set("run", Json.array(commands, PlanJson::command));
       case Action.Upload upload ->
-          json.putObject("upload").put("from", upload.from()).set("write", command(upload.write()));
+          json.putObject("upload")
+              .put("from", upload.secret().from())
+              .set("write", command(upload.write()));
       case Action.Carry(var from, var read, var write) -> {
         ObjectNode carry = json.putObject("carry").put("from", from.text());
         carry.set("read", command(read));

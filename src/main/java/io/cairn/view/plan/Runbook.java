@@ -165,10 +165,12 @@ public final class Runbook {
             "Copy a secret to %s. Run this in the directory of the cluster file; the secret passes"
                     .formatted(step.node())
                 + " through the pipe and is never displayed. Its file must be UTF-8 with LF line ends:");
-        String from = upload.from();
-        String word =
-            from.startsWith("~/") ? "~/" + Shell.quote(from.substring(2)) : Shell.quote(from);
-        fenced("base64 < " + word + " |\n  " + remote(step.node(), upload.write()) + "\n" + STATUS);
+        fenced(
+            upload.secret().byHand()
+                + " |\n  "
+                + remote(step.node(), upload.write())
+                + "\n"
+                + STATUS);
       }
       case Action.Carry(var from, var read, var write) -> {
         if (!step.guards().isEmpty()) {

@@ -255,7 +255,7 @@ final class ContainerContentsTest {
     for (Step step : steps) {
       String commands =
           step.commands().stream().map(Command::toShell).collect(Collectors.joining("\n"));
-      String input = step.action() instanceof Action.Upload upload ? upload.input() : "";
+      String input = step.action() instanceof Action.Upload upload ? upload.secret().input() : "";
       script.append(
           "echo %s | sh -eu -c %s || echo failed\n"
               .formatted(Shell.quote(input), Shell.quote(commands)));

@@ -1,0 +1,148 @@
+package io.cairn.engine.compose;
+
+import io.cairn.engine.readiness.ReadinessProbe;
+import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.systemd.Units;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.ComposeApp;
+import io.cairn.graph.Layer;
+import io.cairn.graph.Readiness;
+import io.cairn.graph.net.IpAddress;
+import io.cairn.shell.Script;
+import io.cairn.shell.Shell;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The unit and the script of one application, which are the same on all its nodes. */
+record ComposeFiles(ComposeApp layer, Cluster cluster) {
+  /** Debian 13's names; Docker needs AppArmor's parser wherever the kernel has AppArmor. */
+  static final List<String> PACKAGES =
+      List.of(
+          "docker.io",
+          "docker-cli",
+          "docker-compose",
+          "passt",
+          "jq",
+          "apparmor",
+          "ca-certificates");
+
+  // A control group with children cannot have processes (systemd.resource-control(5),
+  // DelegateSubgroup=).
+  private static final List<String> ISOLATION =
+      List.of(
+          "PrivateNetwork=yes",
+          "PrivateMounts=yes",
+          "Delegate=yes",
+          "DelegateSubgroup=daemon",
+          "KillMode=mixed",
+          "TasksMax=infinity",
+          "LimitNOFILE=524288",
+          "RuntimeDirectoryMode=0700");
+
+  Layer.FileSystem storage() {
+    return cluster.lowerLayers(layer).stream()
+        .filter(Layer.FileSystem.class::isInstance)
+        .map(Layer.FileSystem.class::cast)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** The directory with the images, volumes and files. */
+  String root() {
+    return storage().mount() + "/compose-" + layer.name();
+  }
+
+  String command() {
+    return "cairn-compose-" + layer.name();
+  }
+
+  /** Shell that calls a function of the script. */
+  String call(String... arguments) {
+    return path() + " " + Shell.join(List.of(arguments));
+  }
+
+  private String path() {
+    return "/usr/local/sbin/" + command();
+  }
+
+  List<ManagedFile> all() {
+    return List.of(script(), unit());
+  }
+
+  Duration tolerance() {
+    return layer.ready().map(Readiness::timeout).orElse(Readiness.DEFAULT_TIMEOUT);
+  }
+
+  /** Seconds that a start may take. */
+  private long patience() {
+    return Math.max(ReadinessProbe.START_TIMEOUT, tolerance().toSeconds());
+  }
+
+  ManagedFile script() {
+    String queries = Shell.resource(ComposeFiles.class, "queries.jq");
+    String text =
+        part("compose.sh")
+            .with("name", layer.name())
+            .with("unit", layer.unit())
+            .with("mount", storage().mount())
+            .with("root", root())
+            .with("address", cluster.floatingIp(layer).map(IpAddress::toString).orElse(""))
+            .with("patience", patience())
+            .withShell("isolation", Shell.join(ISOLATION))
+            .withShell("above", units(cluster.upFrom(layer)))
+            .withShell("daemon", part("daemon.sh").text())
+            .withShell("versions", part("versions.sh").with("queries", queries).text())
+            .text();
+    return new ManagedFile(
+        path(),
+        "0755",
+        new ManagedFile.Content.Whole("#!/bin/bash\n" + ManagedFile.HEADER + text),
+        List.of("bash", "-n", ManagedFile.CANDIDATE));
+  }
+
+  private static Script part(String name) {
+    return Script.resource(ComposeFiles.class, name);
+  }
+
+  private String units(Collection<Layer> layers) {
+    return layers.stream()
+        .filter(other -> !other.equals(layer))
+        .flatMap(other -> Units.active(other, cluster).stream())
+        .distinct()
+        .collect(Collectors.joining(" "));
+  }
+
+  // The stop must end within Pacemaker's limit for the whole stack, or the node is fenced.
+  private ManagedFile unit() {
+    return ManagedFile.whole(
+        Units.path(layer.unit()),
+        """
+        [Unit]
+        Description=Compose application %1$s
+        Requires=%2$s
+        After=%2$s network-online.target
+        Wants=network-online.target
+        %3$sAssertPathIsMountPoint=%4$s
+
+        [Service]
+        Type=exec
+        ExecStart=%5$s serve
+        ExecStartPost=%5$s start_containers
+        TimeoutStartSec=%6$d
+        TimeoutStopSec=120
+        RuntimeDirectory=cairn/compose/%1$s
+        %7$s
+        %8$s"""
+            .formatted(
+                layer.name(),
+                units(cluster.lowerLayers(layer)),
+                Units.partOf(layer, cluster),
+                storage().mount(),
+                path(),
+                2 * patience(),
+                String.join("\n", ISOLATION),
+                Units.install(layer, cluster)));
+  }
+}

@@ -1,0 +1,115 @@
+## The part of compose.sh that runs in the unit, which has network and mount namespaces of its own.
+## Inputs: address isolation mount name patience root run
+# shellcheck shell=bash disable=SC2317,SC2329
+
+on_node() { nsenter --target 1 --net "$@"; }
+
+# An update names its version for one start. Every other start, on any node, runs the last version that has worked.
+choose_version() {
+  if [ -L "$run.next" ]; then
+    mv --no-target-directory -- "$run.next" "$run/version"
+  else
+    [ -e "$root/current" ] || fail "$name has no version yet: cairn apply"
+    ln --symbolic -- "$(realpath -- "$root/current")" "$run/version"
+  fi
+}
+
+# pasta(1) connects the namespace through ordinary sockets of the node. Its AppArmor profile lets it open files in /tmp.
+connect() {
+  local ports=() flag scope range network
+  while read -r flag scope range; do
+    if [ "$scope" = loopback ]; then ports+=("$flag" "127.0.0.1/$range"); else ports+=("$flag" "${address:+$address/}$range"); fi
+  done < <(setting "$run/version" port)
+  for flag in --tcp-ports --udp-ports; do [[ ${ports[*]} == *$flag* ]] || ports+=("$flag" none); done
+  # shellcheck disable=SC2016
+  nsenter --target 1 --net unshare --mount --propagation slave sh -ec \
+    'mount -t tmpfs cairn /tmp; : > /tmp/net; mount --bind "$0" /tmp/net; exec "$@"' "/proc/$$/ns/net" \
+    pasta --foreground --quiet --runas 0 --netns-only --netns /tmp/net --no-netns-quit --config-net --ipv4-only --ns-ifname node \
+    --address 169.254.2.1 --netmask 24 --gateway 169.254.2.2 --no-map-gw --dns-forward 169.254.2.3 \
+    --host-lo-to-ns-lo --tcp-ns none --udp-ns none "${ports[@]}" &
+  forwarder=$!
+  until [ -n "$(ip route show default 2> /dev/null)" ]; do kill -0 $forwarder; sleep 0.2; done
+  # Docker takes no subnet that has an on-link route (moby 26, libnetwork/netutils/utils_linux.go, CheckRouteOverlaps)
+  for network in $(on_node ip -4 route | awk '/^(172|192)\./ { print $1 }'); do ip route replace "$network" dev node; done
+  if grep --quiet --no-messages '^nameserver[[:space:]]*127\.' /etc/resolv.conf; then
+    { echo 'nameserver 169.254.2.3'; sed /^nameserver/d /etc/resolv.conf; } > "$run/resolv.conf"
+    mount --bind "$run/resolv.conf" /etc/resolv.conf
+    resolver=(--dns 169.254.2.3)
+  fi
+}
+
+# The containers are in the unit's control group, so systemd ends them even if dockerd has died.
+start_daemon() {
+  local group
+  group=$(sed -n 's/^0:://p' /proc/self/cgroup)
+  # dockerd would load the module, which then sends the frames of the node's bridges through its firewall
+  if [ ! -e /proc/sys/net/bridge ]; then
+    modprobe br_netfilter
+    echo 0 | on_node tee /proc/sys/net/bridge/bridge-nf-call-{arp,ip,ip6}tables > /dev/null
+  fi
+  # dockerd starts a containerd of its own only if it finds no other (moby 26, cmd/dockerd/daemon_unix.go, initContainerd)
+  mount --mkdir -t tmpfs -o mode=0700 cairn /run/containerd
+  mount --mkdir --bind "$run" /run/docker
+  { cat /etc/docker/daemon.json 2> /dev/null || :; } | jq --slurp \
+    'add // {} | with_entries(select(.key | IN("registry-mirrors", "insecure-registries", "proxies", "default-address-pools", "bip")))' > "$run/daemon.json"
+  dockerd --config-file "$run/daemon.json" --data-root "$root/docker" --host unix:///run/docker/docker.sock --pidfile "$run/docker.pid" \
+    --storage-driver overlay2 --exec-opt native.cgroupdriver=cgroupfs --cgroup-parent "${group%/*}/containers" \
+    --userland-proxy=false --log-level warn --log-driver journald --log-opt 'tag={{.Name}}' "${resolver[@]}" &
+  daemon=$!
+}
+
+# Compose stops the containers in the order of their dependencies, which dockerd does not.
+shut_down() {
+  trap '' TERM
+  [ ! -e "$run/version" ] || compose --progress quiet stop || :
+  if kill "$daemon" 2> /dev/null; then wait "$daemon" || :; fi
+}
+
+open_project() {
+  resolver=()
+  exec 9< "$root"
+  flock --nonblock 9 || fail "another Docker daemon uses $root"
+  choose_version
+  [ ! -e "$run/version" ] || place_files "$run/version"
+}
+
+serve() {
+  open_project
+  connect
+  start_daemon
+  trap shut_down EXIT
+  trap 'exit 0' TERM
+  wait -n "$daemon" "$forwarder" || :
+  fail 'dockerd or pasta has ended'
+}
+
+# "up" fails while a dependency is unhealthy, as a database is during a long recovery.
+start_containers() {
+  until [ -S "$run/docker.sock" ] && docker version > /dev/null 2>&1; do kill -0 "$MAINPID"; sleep 0.5; done
+  [ -e "$run/version" ] || return 0
+  until compose --progress quiet up --detach --no-build --pull never --remove-orphans; do
+    [ $SECONDS -lt "$patience" ] && [ -n "$(docker ps --quiet --filter health=unhealthy --filter status=running)" ] || exit 1
+    sleep 3
+  done
+  sync --file-system -- "$root"
+}
+
+# The restore test. The containers know their files by path, so the copy is mounted over the file system, in this unit only.
+trial() { # COPY
+  local trial=cairn-trial-$name.service
+  [ -e "$1$root/current" ] || fail "the backup has no version of $name"
+  [ ! -s "$1$root/current/outside" ] || fail "a copy of $name could write to $(head -n 1 "$1$root/current/outside"): turn its restore test off"
+  # shellcheck disable=SC2064
+  trap "systemctl stop -- $trial 2> /dev/null || :" EXIT
+  systemd-run --quiet --wait --pipe --collect --unit="$trial" "${isolation[@]/#/--property=}" --property="RequiresMountsFor=$mount" \
+    --property="RuntimeDirectory=${run#/run/}_trial" --property=RuntimeMaxSec=1h --setenv="CAIRN_RESTORED_COPY=$(stat --format=%d:%i -- "$1$mount")" "$0" serve_copy
+}
+serve_copy() {
+  # the backup script's own path to the copy exists only in its mount namespace
+  mount --bind "$mount/.cairn/trial$mount" "$mount"
+  [ "$(stat --format=%d:%i -- "$mount")" = "$CAIRN_RESTORED_COPY" ] || fail 'the restored copy was not found'
+  open_project
+  start_daemon 2> /dev/null
+  MAINPID=$daemon start_containers
+  await_healthy
+}

@@ -1,0 +1,27 @@
+# Queries on the output of "docker compose config", in which every key has its long form.
+def count: .scale // .deploy.replicas // 1;
+def is_socket: .type == "bind" and (.source | IN("/var/run/docker.sock", "/run/docker.sock"));
+def trimmed: sub("/+$"; "");
+def images: .services | to_entries[]
+  | "\(.key) \(.value.image // "\($project)-\(.key)") \(if .value.build then "build" else "pull" end) \(.value.platform // "")";
+def services:
+  [.services[].depends_on // {} | to_entries[] | select(.value.condition == "service_completed_successfully").key] as $jobs
+  | .services | to_entries[] | "\(.key) \(.value | count) \(if .key | IN($jobs[]) then "job" else "server" end)";
+def outside:
+  (.services[].volumes[]? | select(.type == "bind" and (.read_only or is_socket | not)).source
+    | select((. + "/" | startswith($mount + "/")) or IN("/etc/localtime", "/etc/timezone") | not)),
+  (.volumes[]? | select(.driver_opts and .driver_opts.type != "tmpfs") | "the volume \(.name)"),
+  (.services[] | select(.privileged or .devices) | "the devices of the node");
+# An anonymous volume is lost with its container, so each gets a name.
+def anonymous($service; $image):
+  if count != 1 or .volumes_from then [] else
+    [(.volumes[]? | select(.source or .type != "volume").target), (.tmpfs[]? | split(":")[0]) | trimmed] as $mounted
+    | [(.volumes[]?.target), ($image.Config.Volumes // {} | keys[]) | trimmed] - $mounted | unique
+    | map({type: "volume", source: ("anonymous." + $service + (@uri | gsub("%2F"; ".") | gsub("[^A-Za-z0-9_.-]"; "_"))), target: .})
+  end;
+# With "always", dockerd would start the previous containers before an update replaces them.
+def override($images):
+  [.services | to_entries | to_entries[] | $images[.key] as $image | .value | .key as $service | .value |=
+    {image: $image.Id, volumes: (anonymous($service; $image) + [.volumes[]? | select(is_socket) | .source = "/run/docker/docker.sock"])}
+    + if .restart == "always" then {restart: "unless-stopped"} else {} end]
+  | {services: from_entries, volumes: ([.[].value.volumes[] | select(.type == "volume") | {(.source): {}}] | add // {})};
