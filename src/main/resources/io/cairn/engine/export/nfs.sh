@@ -69,17 +69,46 @@ serve() { # SCOPE
   state=$(cat "$applied.state")
   [ ! -s "$state/scope" ] || set -- "$(cat "$state/scope")"
   [ ! -s "$state/grace" ] || set -- "$1" --grace-time "$(cat "$state/grace")"
-  # shellcheck disable=SC2016
-  unshare --uts sh -c 'echo "$0" > /proc/sys/kernel/hostname && exec rpc.nfsd "$@"' "$@"
+  unshare --uts sh "$0" start_threads "$@"
   rm --force -- "$state/grace"
 }
-
-# The kernel accepts connections even without a thread to serve them. 8.1 is port 2049 (RFC 5665, 5.2.3.3).
-answers() { # NAME FAMILY ADDRESS
-  transport=tcp
-  [ "$2" = ip ] || transport=tcp6
-  timeout 8 rpcinfo -a "$3.8.1" -T $transport 100003 4 > /dev/null 2>&1 || fail "$3 does not answer an NFS request"
+start_threads() { # SCOPE OPTION...
+  [ "$(readlink /proc/self/ns/uts)" != "$(readlink /proc/$PPID/ns/uts)" ] || fail 'this would rename the node'
+  echo "$1" > /proc/sys/kernel/hostname
+  shift
+  rpc.nfsd "$@"
+  threads=$(cat /proc/fs/nfsd/threads)
+  null_request 127.0.0.1 "$threads" || echo "$threads" > /proc/fs/nfsd/threads
 }
+
+# Linux 6.12 defers a request while mountd is slow. The thread that resumes the request takes "from a reserved port" from its own
+# last request, and else the client gets EPERM (net/sunrpc/svc_xprt.c: svc_deferred_recv does not set RQ_SECURE).
+# So this NULL call (RFC 5531) comes from a reserved port, unlike that of rpcinfo. With THREADS it also reaches each new thread:
+# the last to become idle is woken first (net/sunrpc/svc.c, svc_pool_wake_idle_thread).
+null_request() { # ADDRESS [THREADS]
+  # shellcheck disable=SC2016
+  timeout 8 perl -MSocket=:DEFAULT,getaddrinfo -e '
+    my ($address, $threads) = @ARGV;
+    sub at { (getaddrinfo($address, shift, {socktype => SOCK_STREAM}))[1] }
+    socket(my $nfs, at(2049)->{family}, SOCK_STREAM, 0) or exit 1;
+    setsockopt($nfs, SOL_SOCKET, SO_LINGER, pack("ii", 1, 0));
+    for my $port (700 .. 860) { last if bind($nfs, at($port)->{addr}) }
+    connect($nfs, at(2049)->{addr}) or exit 1;
+    for my $count (1 .. $threads || 1) {
+      if ($threads) {
+        open(my $file, ">", "/proc/fs/nfsd/threads") or exit 1;
+        syswrite($file, "$count\n") or exit 1;
+        select(undef, undef, undef, 0.02);
+      }
+      syswrite($nfs, pack("N11", 0x80000028, $count, 0, 2, 100003, 4, 0, 0, 0, 0, 0));
+      read($nfs, my $reply, 28);
+      $reply eq pack("N7", 0x80000018, $count, 1, 0, 0, 0, 0) or exit 1;
+      select(undef, undef, undef, 0.01) if $threads;
+    }' "$@"
+}
+
+# The kernel accepts connections even without a thread to serve them.
+answers() { null_request "$3" || fail "$3 does not answer an NFS request"; } # NAME FAMILY ADDRESS
 is_exported() { grep --quiet --fixed-strings -- "$2	" /var/lib/nfs/etab || fail "$2 is not exported"; }
 check() {
   systemctl is-active --quiet nfs-mountd.service || fail 'rpc.mountd does not run'
