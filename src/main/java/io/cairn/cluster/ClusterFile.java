@@ -1,5 +1,7 @@
 package io.cairn.cluster;
 
+import io.cairn.cluster.compose.ComposeFile;
+import io.cairn.cluster.compose.ComposeReader;
 import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.FormReader;
 import io.cairn.cluster.grammar.FromResolver;
@@ -22,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A cluster file that was parsed without errors.
@@ -88,6 +91,8 @@ public record ClusterFile(
     Optional<Value.Fields> expanded = form.map(new ShortForm(problems)::in);
     Optional<Draft> draft =
         expanded.map(new FromResolver(local, problems)::in).map(read -> Draft.of(read, made));
+    Map<String, ComposeFile> compose =
+        draft.map(read -> ComposeReader.all(read, local, problems)).orElse(Map.of());
     draft.ifPresent(read -> Validator.run(read, problems));
     if (draft.isEmpty() || problems.haveErrors()) {
       return new ParseResult.Rejected(problems.all());
@@ -95,7 +100,10 @@ public record ClusterFile(
     return new ParseResult.Parsed(
         new ClusterFile(
             new GraphBuilder(draft.get())
-                .build()
+                .build(
+                    compose.entrySet().stream()
+                        .collect(
+                            Collectors.toMap(Map.Entry::getKey, each -> each.getValue().project())))
                 .withNodes(node -> withNics(fenced(node, made), made)),
             Positions.of(draft.get().file(), problems),
             new ReadValues(form.orElseThrow(), expanded.orElseThrow()),

@@ -120,6 +120,15 @@ public enum ProblemCode implements MessageCode {
 
   DEFEATS_PULL_AHEAD("FILE-109", MEANING, "DRBD setting defeats pull-ahead"),
 
+  COMPOSE_UNREADABLE("FILE-210", WARNING, "File of a Compose application cannot be read"),
+  COMPOSE_INVALID("FILE-211", MEANING, "Invalid Compose file"),
+  COMPOSE_UNSUPPORTED("FILE-212", MEANING, "Unsupported Compose feature"),
+  COMPOSE_PATH_OUTSIDE("FILE-213", MEANING, "Path leaves the Compose file's directory"),
+  COMPOSE_TOO_LARGE("FILE-214", MEANING, "Compose project is too large"),
+  COMPOSE_UNSET("FILE-215", WARNING, "Compose variable is not set"),
+  COMPOSE_WRITES_OUTSIDE("FILE-216", WARNING, "Application writes outside its file system"),
+  COMPOSE_READS_OUTSIDE("FILE-217", NOTE, "Application reads outside its file system"),
+  COMPOSE_RANDOM_PORT("FILE-218", NOTE, "Port is not forwarded"),
   FROM_UNREADABLE("FILE-140", WARNING, "File named by 'from' cannot be read"),
   FROM_NOT_TEXT("FILE-141", MEANING, "File named by 'from' is not usable text"),
   CONTENT_TWICE("FILE-142", MEANING, "File with two sources"),

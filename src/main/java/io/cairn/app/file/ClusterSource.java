@@ -88,7 +88,7 @@ public final class ClusterSource {
   /**
    * The file as it is now.
    *
-   * @param digest changes with its text, and with each file that it names with {@code from}
+   * @param digest changes with its text, and with each file that is read for it
    */
   public record Version(ParseResult result, String digest) {}
 
@@ -96,23 +96,9 @@ public final class ClusterSource {
   public Version version() {
     FileText content = content();
     StringBuilder digests = new StringBuilder(Sha256.hex(content.text()));
-    LocalFiles recorded =
-        name -> {
-          LocalFiles.Result read = new NeighborFiles(file).read(name);
-          digests.append(Sha256.hex(asText(read)));
-          return read;
-        };
+    LocalFiles recorded = new DigestedFiles(new NeighborFiles(file), digests);
     ParseResult result = ClusterFile.parse(file.toString(), content, provisioned, recorded);
     return new Version(result, Sha256.hex(digests.toString()));
-  }
-
-  private static String asText(LocalFiles.Result read) {
-    return switch (read) {
-      // this charset has a character for every byte
-      case LocalFiles.Bytes(var bytes) ->
-          "bytes " + StandardCharsets.ISO_8859_1.decode(bytes.duplicate());
-      case LocalFiles.Unreadable(var why) -> "unreadable " + why;
-    };
   }
 
   /** Reports the problems, and returns the error that ends the command. */

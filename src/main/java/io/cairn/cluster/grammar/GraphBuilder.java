@@ -9,6 +9,7 @@ import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.ComposeProject;
 import io.cairn.graph.Firewall;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.Layer;
@@ -53,14 +54,19 @@ public final class GraphBuilder {
     this.draft = draft;
   }
 
-  public Cluster build() {
+  /** The cluster, given the Compose projects that were read, by layer. */
+  public Cluster build(Map<String, ComposeProject> projects) {
     Cluster plain =
         new Cluster(
             new ClusterName(text(draft.file(), "cluster")),
             all(draft.nodes(), NodeName::new, this::node),
             all(draft.networks(), NetworkName::new, this::network),
             GlusterGrammar.withVolumes(
-                all(draft.layers(), LayerName::new, GraphBuilder::layer), draft.layers()),
+                all(
+                    draft.layers(),
+                    LayerName::new,
+                    (name, fields) -> ComposeGrammar.withProject(layer(name, fields), projects)),
+                draft.layers()),
             draft
                 .file()
                 .word("failover")

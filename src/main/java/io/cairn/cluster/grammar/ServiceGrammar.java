@@ -146,7 +146,7 @@ final class ServiceGrammar {
               """),
           ServiceGrammar::service);
 
-  static final List<LayerType> TYPES = List.of(ADDRESS, SERVICE);
+  static final List<LayerType> TYPES = List.of(ADDRESS, SERVICE, ComposeGrammar.COMPOSE);
 
   private ServiceGrammar() {}
 

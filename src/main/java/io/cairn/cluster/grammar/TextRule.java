@@ -141,6 +141,9 @@ public enum TextRule {
       // any other suffix is another type of unit, or a typo
       "(?!.*@(?:\\.service)?$)[A-Za-z0-9](?:[A-Za-z0-9:_.@-]*\\.service|(?!.*\\.[A-Za-z]*$)[A-Za-z0-9_.@-]*)",
       _ -> true),
+  COMPOSE_SERVICE(
+      "a service name", "a key of the Compose file's services", "[A-Za-z0-9._-]+", _ -> true),
+  REVISION("a revision", "any text on one line", Patterns.LINE, _ -> true),
   PACKAGE(
       "a package name",
       "a package as apt names it, as in postgresql",

@@ -81,6 +81,8 @@ final class TypoSuggestions {
           ACCOUNT,
           MODE,
           COMMAND,
+          COMPOSE_SERVICE,
+          REVISION,
           CLOUD_USER,
           CHAP_USER,
           NFS_VERSION,

@@ -12,7 +12,7 @@ import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
 
 /** A limit on the values that YAML aliases expand to: nested aliases grow exponentially. */
-final class AliasExpansion {
+public final class AliasExpansion {
   /** About as many as a file of the largest size could spell out. */
   static final long MOST = 1_000_000;
 
@@ -24,7 +24,7 @@ final class AliasExpansion {
   private long copied;
 
   /** Consumes the next event; false once the aliases exceed the limit. */
-  boolean admits(Event event) {
+  public boolean admits(Event event) {
     switch (event) {
       case AliasEvent alias -> {
         long size = sizes.getOrDefault(alias.getAlias(), 1L);

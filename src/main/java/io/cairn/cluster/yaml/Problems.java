@@ -44,9 +44,21 @@ public final class Problems {
   }
 
   public void add(Problem problem) {
-    if (places.add(List.of(problem.code(), problem.position(), problem.wanted()))
+    add(problem, problem.wanted());
+  }
+
+  private void add(Problem problem, String distinction) {
+    if (places.add(List.of(problem.code(), problem.position(), distinction))
         && found.size() < MOST) {
       found.add(problem);
+    }
+  }
+
+  /** Adds one of the problems of another file, which all have the position of its name. */
+  public void addEach(Problem problem) {
+    // warnings leave room for the errors that are found later
+    if (problem.severity() == Finding.Severity.ERROR || found.size() < MOST / 2) {
+      add(problem, problem.seen());
     }
   }
 
