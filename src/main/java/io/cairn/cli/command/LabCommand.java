@@ -237,6 +237,20 @@ public final class LabCommand {
     return ExitCode.OK;
   }
 
+  @Command(
+      name = "registry",
+      description = {
+        "Turns the lab's container registry off or on.",
+        "A lab with a Compose application has one in place of Docker Hub, with a few stand-in images."
+      },
+      footer = {"  cairn lab registry off"})
+  int registry(
+      @Mixin FileOption options,
+      @Parameters(index = "0", paramLabel = "on|off", description = "the action") Power wanted) {
+    lab(options.source().parse().cluster()).registry(wanted);
+    return ExitCode.OK;
+  }
+
   enum LinkAction {
     CUT,
     HEAL,

@@ -62,6 +62,9 @@ record Checkpoint(LabDirectory lab, NodePower power, Path path) {
         new Size(memory.bytes() * running.size() + Directories.bytes(lab.nodes())),
         "save the lab");
     Files.write(draft.links(), new SwitchControl(lab).ask("show"));
+    if (new LabRegistry(lab).isRunning()) {
+      Files.createFile(draft.registryRuns());
+    }
     try (InterruptCleanup _ = InterruptCleanup.whenInterrupted(() -> tellAll(running, "cont"))) {
       tellAll(running, "stop");
       Parallel.run(running, draft::saveMemory);
@@ -88,6 +91,9 @@ record Checkpoint(LabDirectory lab, NodePower power, Path path) {
     SshFiles.write(lab, lab.nodeNames());
     control.awaitControl();
     Files.readAllLines(links()).forEach(control::ask);
+    if (Files.exists(registryRuns())) {
+      new LabRegistry(lab).start();
+    }
     List<NodeName> running =
         lab.nodeNames().stream().filter(node -> Files.exists(memory(node))).toList();
     Parallel.run(running, this::loadMemory);
@@ -130,6 +136,10 @@ record Checkpoint(LabDirectory lab, NodePower power, Path path) {
 
   private Path nodes() {
     return path.resolve("nodes");
+  }
+
+  private Path registryRuns() {
+    return path.resolve("registry-runs");
   }
 
   private Path links() {

@@ -87,6 +87,7 @@ public final class Lab {
         createOrEnd(release, vms, packages);
         Files.writeString(directory.description(), description);
       }
+      new ComposeNodes(places, directory, progress).up(cluster);
     } catch (IOException e) {
       throw new LabFailure("Could not bring the lab " + name + " up in " + directory.path(), e);
     }
@@ -215,6 +216,9 @@ public final class Lab {
       SavedState state = state(release, vm);
       new NewServer(directory, vm, state, progress).take();
       SshFiles.write(directory, directory.nodeNames());
+      if (ComposeNodes.of(cluster).contains(node)) {
+        new ComposeNodes(places, directory, progress).prepare(node);
+      }
     } catch (IOException e) {
       throw new LabFailure("Could not replace the server " + node, e);
     }
@@ -343,6 +347,25 @@ public final class Lab {
           directory.nodeNames(), node -> mirror.fetch(node, suite, aptArguments.apply(node)));
     } catch (IOException e) {
       throw new LabFailure("Could not fetch the packages of " + suite, e);
+    }
+  }
+
+  /** Stops or starts the container registry. */
+  public void registry(Power wanted) {
+    LabRegistry registry = new LabRegistry(directory);
+    try (FileLock _ = hold()) {
+      requireUp();
+      if (!registry.exists()) {
+        throw new LabFailure(
+            "The lab %s has no registry. 'lab up' starts one for a file with a Compose application."
+                .formatted(name));
+      }
+      switch (wanted) {
+        case OFF -> registry.stop();
+        case ON -> registry.start();
+      }
+    } catch (IOException e) {
+      throw new LabFailure("Could not start the registry of the lab " + name, e);
     }
   }
 

@@ -63,6 +63,14 @@ record LabDirectory(Path path, Path sockets) {
     return path.resolve("board-password");
   }
 
+  Path registry() {
+    return path.resolve("registry");
+  }
+
+  Path registrySocket() {
+    return sockets.resolve("registry");
+  }
+
   Path nodes() {
     return path.resolve("nodes");
   }
@@ -159,6 +167,11 @@ record LabDirectory(Path path, Path sockets) {
     /** The file with the port of 127.0.0.1 that is forwarded to the node's SSH server. */
     Path sshPort() {
       return path.resolve("ssh-port");
+    }
+
+    /** Exists once {@link ComposeNodes} has prepared the node. */
+    Path usesRegistry() {
+      return path.resolve("uses-registry");
     }
 
     /** Exists while the node's BMC has that fault. */

@@ -64,7 +64,9 @@ record LabNode(LabDirectory lab, LabVmSpec vm, SavedState state) {
         lab,
         arguments.get(lab)
             + ",guestfwd=tcp:%s:443-cmd:socat - UNIX-CONNECT:%s"
-                .formatted(RedfishEmulator.ADDRESS, QemuMachine.option(this.lab.bmc())));
+                .formatted(RedfishEmulator.ADDRESS, QemuMachine.option(this.lab.bmc()))
+            + ",guestfwd=tcp:%s-cmd:socat - UNIX-CONNECT:%s"
+                .formatted(LabRegistry.ADDRESS, QemuMachine.option(this.lab.registrySocket())));
     arguments.addAll(ResetLine.arguments(this.lab.events(vm.name())));
     return arguments;
   }
