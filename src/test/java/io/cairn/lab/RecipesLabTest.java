@@ -2,6 +2,7 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.app.file.Examples;
 import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,23 +16,6 @@ import org.junit.jupiter.api.Test;
 @Tag("recipes")
 class RecipesLabTest {
   private static final String CLIENT = "  client: { ssh: root@10.1.0.7 }\n\nnetworks:";
-
-  /** The lab reaches no registry, so the container is empty, and runs the node's BusyBox. */
-  private static final String LOCAL_IMAGE =
-      """
-      build: /etc/app
-                    command: [/usr/bin/busybox, httpd, -f, -h, /etc/app]
-                    init: true
-                    network_mode: host
-                    volumes: ["/usr:/usr:ro", "/usr/lib:/lib:ro", "/usr/lib64:/lib64:ro", "/etc/app:/etc/app:ro", "/srv/app/logs:/logs"]
-      """;
-
-  private static final String FILES =
-      """
-          files:
-            /etc/app/Dockerfile: { content: "FROM scratch\\nCOPY Dockerfile /" }
-            /etc/app/index.html: { content: hello }
-      """;
 
   @Test
   void mariadbKeepsItsRowsThroughAFailover() throws IOException {
@@ -67,22 +51,17 @@ class RecipesLabTest {
 
   @Test
   void composeServesOnEitherNode() throws IOException {
-    Program program =
-        Program.ofCopy(
-            "examples/compose.yaml",
-            text ->
-                text.replace("\nnetworks:", CLIENT)
-                    .replaceFirst("image: .*\n.*\n.*\n", LOCAL_IMAGE)
-                    .replace("    files:\n", FILES));
-    String request = "wget -q -T 20 -t 1 -O - http://10.1.0.30/index.html";
+    Program program = Program.ofCopy("examples/compose.yaml");
+    Examples.writeNeighbors("compose", Path.of(program.file()));
+    String request = "wget -q -T 60 -t 1 -O - http://10.1.0.30/notes.php";
     program.cairn("lab", "down").exits(0);
     program.cairn("lab", "up").exits(0);
-    assertThat(program.on("client", request).exits(0).text()).contains("hello");
+    program.on("arbiter", request + " --post-data=hello").exits(0);
 
-    program.cairn("move", "app", "app2", "--yes", "--lab").exits(0);
+    program.cairn("move", "notes", "app2", "--yes", "--lab").exits(0);
 
-    assertThat(program.on("client", request).exits(0).text()).contains("hello");
-    assertThat(program.on("app1", "pgrep -c busybox").exits(1).text()).contains("0");
+    assertThat(program.on("arbiter", request).exits(0).text()).contains("hello");
+    assertThat(program.on("app1", "pgrep -c postgres").exits(1).text()).contains("0");
     program.cairn("plan", "--lab").exits(0);
     program.cairn("lab", "down").exits(0);
   }

@@ -63,11 +63,14 @@ public final class InitCommand implements Callable<Integer> {
     if (example != null) {
       ClusterSource source = cluster.source();
       source.requireNew();
-      source.create(
+      String text =
           Examples.text(example)
               .orElseThrow(
                   () ->
-                      new UserException("there is no such example. There are: " + Examples.NAMES)));
+                      new UserException("there is no such example. There are: " + Examples.NAMES));
+      Examples.writeNeighbors(example, source.path())
+          .forEach(file -> System.out.println("Wrote " + file + "."));
+      source.create(text);
       System.out.println("Wrote " + cluster.file + ". To try it: cairn lab up" + fileOption());
       return ExitCode.OK;
     }

@@ -28,6 +28,11 @@ record Fixture(String name, String release, List<String> variants) {
     return "test-" + name;
   }
 
+  /** The name of its example, or the path of any other cluster file. */
+  String example() {
+    return file().header("file").getFirst().replaceFirst("^examples/(.*)\\.yaml$", "$1");
+  }
+
   String clusterFile() throws IOException {
     String text = Files.readString(Path.of(file().header("file").getFirst()));
     return (text.contains("\nlab:") ? text : text + "lab:\n")

@@ -1,5 +1,6 @@
 package io.cairn.lab.scenario;
 
+import io.cairn.app.file.Examples;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
 import io.cairn.graph.Cluster;
@@ -89,6 +90,7 @@ record FixtureLab(Fixture fixture, boolean isKept) implements AutoCloseable {
     Files.createDirectories(file().getParent());
     runLocally("find . -mindepth 1 -delete");
     Files.writeString(file(), fixture.clusterFile());
+    Examples.writeNeighbors(fixture.example(), file());
     Path facts = directory().resolve(checkpoint());
     if (!isKept
         || !Files.exists(facts)
