@@ -2,12 +2,15 @@ package io.cairn.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.app.file.NeighborFiles;
+import io.cairn.cluster.yaml.FileText;
 import io.cairn.cluster.yaml.Problem;
 import io.cairn.diagnostic.ProblemCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +39,11 @@ public class ExamplesTest {
   @MethodSource({"examples", "referenceSystems"})
   void everyExampleIsReadWithoutAnyProblem(Path example) throws IOException {
     ParseResult result =
-        ClusterFile.parse(example.getFileName().toString(), Files.readString(example));
+        ClusterFile.parse(
+            example.getFileName().toString(),
+            FileText.of(Files.readAllBytes(example)),
+            Map.of(),
+            new NeighborFiles(example));
     List<Problem> problems =
         switch (result) {
           case ParseResult.Parsed(var file) -> file.warnings();

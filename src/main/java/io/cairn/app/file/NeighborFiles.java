@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** The files that a cluster file names, relative to its own directory. */
-record NeighborFiles(Path clusterFile) implements LocalFiles {
+public record NeighborFiles(Path clusterFile) implements LocalFiles {
   private static final int MOST_NAMES = 5000;
 
   @Override
