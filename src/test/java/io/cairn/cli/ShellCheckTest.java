@@ -153,12 +153,20 @@ class ShellCheckTest {
       Path copy = directory.resolve(RESOURCES.relativize(file).toString().replace('/', '_'));
       files.add(Files.writeString(copy, withInputs(Files.readString(file))));
     }
-    List<Path> scripts = files.stream().filter(ShellCheckTest::hasShebang).toList();
-    List<Path> templates = files.stream().filter(file -> !hasShebang(file)).toList();
+    List<Path> scripts = files.stream().filter(ShellCheckTest::namesItsShell).toList();
+    List<Path> templates = files.stream().filter(file -> !namesItsShell(file)).toList();
     assertThat(scripts).isNotEmpty();
     assertThat(templates).isNotEmpty();
     assertThat(shellcheck(scripts, "--external-sources") + shellcheck(templates, "--shell=sh"))
         .isEmpty();
+  }
+
+  private static boolean namesItsShell(Path file) {
+    try {
+      return hasShebang(file) || Files.readString(file).contains("# shellcheck shell=bash");
+    } catch (IOException e) {
+      throw new AssertionError(file.toString(), e);
+    }
   }
 
   private static boolean hasShebang(Path file) {

@@ -25,27 +25,56 @@ compose() {
   [ -e "$run/version" ] || fail "$name does not run on this node"
   compose_in "$root/project" "$(readlink "$run/version")" "$@"
 }
+# For a "$" in a password, Compose warns of a variable whose name is the rest of that password.
+quietly() { compose --progress quiet "$@" 2>&1 | sed '/variable is not set/d' >&2; }
 
-# Exit status 75: a container's own health check is still starting. Containers of "compose run" do not count.
-check_containers() {
-  timeout 10 docker --host "unix://$run/docker.sock" ps --all --filter "label=com.docker.compose.project=${name,,}" \
-    --filter label=com.docker.compose.oneoff=False --format '{{.Label "com.docker.compose.service"}} {{.State}} {{.Status}}' |
-    awk 'FILENAME ~ /settings$/ { if ($1 == "job") job[$2] = 1; next }
-      FILENAME ~ /services$/ { missing[$1] = $2; if ($3 == "job") job[$1] = 1; next }
-      !($1 in missing) { next }
-      { missing[$1]-- }
-      $2 == "exited" && $4 == "(0)" { if (!job[$1]) why = "container " $1 " has exited with status 0, and is not in \"jobs\""; next }
-      $2 != "running" { why = "container " $1 " is " $2 ($4 ~ /^\(/ ? " " $4 : ""); next }
-      /\(unhealthy\)/ { why = "container " $1 " is unhealthy" }
-      /\(health: starting\)/ { starting = "container " $1 " is starting" }
-      END {
-        for (each in missing) if (missing[each] > 0) why = "Docker reports no container for " each
-        if (why starting != "") { print why ? why : starting; exit why ? 1 : 75 }
-      }' "$run/version/settings" "$run/version/services" - >&2
+# Prints SERVICE STATE EXIT-STATUS RESTARTS [HEALTH]. Containers of "compose run" do not count.
+containers() {
+  local all=("$root"/docker/containers/*) label='index .Config.Labels "com.docker.compose.'
+  timeout 10 docker --host "unix://$run/docker.sock" container inspect --format "{{${label}project\"}}:{{${label}oneoff\"}} {{${label}service\"}} \
+{{.State.Status}} {{.State.ExitCode}} {{.RestartCount}} {{with index .State \"Health\"}}{{.Status}}{{end}}" "${all[@]##*/}" 2> /dev/null |
+    sed -n "s/^${name,,}:False //p" || :
+}
+
+# Exit status 75: a container's own health check is still starting, or an update waits for a job.
+judge_containers() {
+  local service state status restarts health count kind starting='' total=0 why=''
+  local -A missing=() job=()
+  while read -r service count kind; do missing[$service]=$count job[$service]=$kind; done < "$run/version/services"
+  while read -r kind service; do [ "$kind" != job ] || job[$service]=job; done < "$run/version/settings"
+  while read -r service state status restarts health; do
+    [ -n "${missing[$service]-}" ] || continue
+    missing[$service]=$((${missing[$service]} - 1)) total=$((total + restarts))
+    case ${job[$service]}:$state:$status:$health in
+      job:exited:0:*) ;;
+      *:exited:0:*) why="container $service has exited with status 0, and is not in 'jobs'" ;;
+      *:exited:*) why="container $service has exited with status $status" ;;
+      *:running:*:unhealthy) why="container $service is unhealthy" ;;
+      *:running:*:starting) starting="container $service is starting" ;;
+      job:running:*) [ "$run/version" -ef "$root/current" ] || starting="the job $service is running" ;;
+      *:running:*) ;;
+      *) why="container $service is $state" ;;
+    esac
+  done
+  for service in "${!missing[@]}"; do [ "${missing[$service]}" -le 0 ] || why="Docker reports no container for $service"; done
+  [ -z "$why" ] || fail "$why"
+  ! is_looping "$total" || fail 'a container is in a restart loop'
+  [ -z "$starting" ] || { echo "$starting" >&2; return 75; }
+}
+
+# A container that its restart policy keeps starting is "running" most of the time. A loop is three restarts in five minutes.
+is_looping() { # RESTARTS
+  local now counted=$1 since
+  IFS=. read -r now _ < /proc/uptime
+  [ -s "$run/restarts" ] || echo "$1 $now" > "$run/restarts"
+  read -r counted since < "$run/restarts"
+  [ $(($1 - counted)) -lt 3 ] || [ $((($1 - counted) * 100)) -lt $((now - since)) ] || return 0
+  [ $((now - since)) -le 300 ] || echo "$1 $now" > "$run/restarts"
+  return 1
 }
 check() {
   [ -e "$run/version" ] || fail 'only the Docker daemon runs: an apply was interrupted'
-  check_containers || return
+  containers | judge_containers || return
   sh "$run/version/ready" "$(cat "$run/docker.pid")"
 }
 await_healthy() {
@@ -63,7 +92,9 @@ await_healthy() {
 }
 start_unit() {
   systemctl reset-failed -- "$unit" 2> /dev/null || :
-  systemctl --quiet start -- "$unit" || fail "$unit did not start; see: cairn logs $name"
+  # the start must neither cancel a stop of the layers below, nor promote DRBD after one
+  mountpoint --quiet -- "$mount" || fail "$mount is not mounted"
+  systemctl --quiet --job-mode=fail start -- "$unit" || fail "$unit did not start; see: cairn logs $name"
 }
 start() { start_unit; await_healthy; }
 # The units of the layers above stop with this one.

@@ -52,16 +52,18 @@ start_daemon() {
   mount --mkdir --bind "$run" /run/docker
   { cat /etc/docker/daemon.json 2> /dev/null || :; } | jq --slurp \
     'add // {} | with_entries(select(.key | IN("registry-mirrors", "insecure-registries", "proxies", "default-address-pools", "bip")))' > "$run/daemon.json"
+  # --restart=false: only Compose starts containers, in their order and version (moby 26, daemon/daemon.go, restore)
   dockerd --config-file "$run/daemon.json" --data-root "$root/docker" --host unix:///run/docker/docker.sock --pidfile "$run/docker.pid" \
     --storage-driver overlay2 --exec-opt native.cgroupdriver=cgroupfs --cgroup-parent "${group%/*}/containers" \
-    --userland-proxy=false --log-level warn --log-driver journald --log-opt 'tag={{.Name}}' "${resolver[@]}" &
+    --restart=false --userland-proxy=false --log-level warn --log-driver journald --log-opt 'tag={{.Name}}' \
+    ${address:+--host-gateway-ip "$address"} "${resolver[@]}" &
   daemon=$!
 }
 
 # Compose stops the containers in the order of their dependencies, which dockerd does not.
 shut_down() {
   trap '' TERM
-  [ ! -e "$run/version" ] || compose --progress quiet stop || :
+  [ ! -e "$run/version" ] || quietly stop || :
   if kill "$daemon" 2> /dev/null; then wait "$daemon" || :; fi
 }
 
@@ -87,7 +89,7 @@ serve() {
 start_containers() {
   until [ -S "$run/docker.sock" ] && docker version > /dev/null 2>&1; do kill -0 "$MAINPID"; sleep 0.5; done
   [ -e "$run/version" ] || return 0
-  until compose --progress quiet up --detach --no-build --pull never --remove-orphans; do
+  until quietly up --detach --no-build --pull never --remove-orphans; do
     [ $SECONDS -lt "$patience" ] && [ -n "$(docker ps --quiet --filter health=unhealthy --filter status=running)" ] || exit 1
     sleep 3
   done

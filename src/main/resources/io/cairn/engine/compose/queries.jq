@@ -2,7 +2,9 @@
 def count: .scale // .deploy.replicas // 1;
 def is_socket: .type == "bind" and (.source | IN("/var/run/docker.sock", "/run/docker.sock"));
 def trimmed: sub("/+$"; "");
-def images: .services | to_entries[]
+# another service may use an image that one builds
+def services_by_build: .services | to_entries | sort_by(.value.build == null);
+def images: services_by_build[]
   | "\(.key) \(.value.image // "\($project)-\(.key)") \(if .value.build then "build" else "pull" end) \(.value.platform // "")";
 def services:
   [.services[].depends_on // {} | to_entries[] | select(.value.condition == "service_completed_successfully").key] as $jobs
@@ -19,9 +21,9 @@ def anonymous($service; $image):
     | [(.volumes[]?.target), ($image.Config.Volumes // {} | keys[]) | trimmed] - $mounted | unique
     | map({type: "volume", source: ("anonymous." + $service + (@uri | gsub("%2F"; ".") | gsub("[^A-Za-z0-9_.-]"; "_"))), target: .})
   end;
-# With "always", dockerd would start the previous containers before an update replaces them.
-def override($images):
-  [.services | to_entries | to_entries[] | $images[.key] as $image | .value | .key as $service | .value |=
+# Compose does not recreate a container for a changed config or secret (docker/compose, issue 11900), but for a changed label.
+def override($images; $version):
+  [services_by_build | to_entries[] | $images[.key] as $image | .value | .key as $service | .value |=
     {image: $image.Id, volumes: (anonymous($service; $image) + [.volumes[]? | select(is_socket) | .source = "/run/docker/docker.sock"])}
-    + if .restart == "always" then {restart: "unless-stopped"} else {} end]
+    + if .configs or .secrets then {labels: {"io.cairn.version": $version}} else {} end]
   | {services: from_entries, volumes: ([.[].value.volumes[] | select(.type == "volume") | {(.source): {}}] | add // {})};

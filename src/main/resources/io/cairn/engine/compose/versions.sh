@@ -25,38 +25,53 @@ digest() { sha256sum < "$1" | cut -c 1-64; }
 is_replaceable() { # PATH
   local file=$root/project/$1
   [ "$(realpath --canonicalize-missing -- "$file")" = "$(realpath -- "$root/project")/$1" ] || return 1
-  [ ! -e "$file" ] || { [ -f "$file" ] && grep --quiet --no-messages --fixed-strings --line-regexp -- "$(digest "$file") $1" "$root/placed"; }
+  [ ! -e "$file" ] || { [ -f "$file" ] && has_line "$(digest "$file") $1" "$root/placed"; }
 }
+has_line() { grep --quiet --no-messages --fixed-strings --line-regexp -- "$1" "$2"; }
+unplaced() { grep --invert-match --fixed-strings --line-regexp --file="$root/manifest" -- "$1/manifest" || :; }
+was_deleted() { [ -e "$root/current/files/$1" ] && [ -e "$root/manifest" ] && [ ! -e "$root/project/$1" ]; }
 refuse_conflicts() {
   local sum mode path
   while read -r sum mode path; do
-    grep --quiet --no-messages --fixed-strings --line-regexp -- "$sum $mode $path" "$root/current/manifest" ||
-      is_replaceable "$path" || cmp --silent -- "$incoming/files/$path" "$root/project/$path" ||
-      fail "$root/project/$path was written on the node, and the workstation has other contents: remove one of the two files"
+    has_line "$sum $mode $path" "$root/current/manifest" || cmp --silent -- "$incoming/files/$path" "$root/project/$path" ||
+      { is_replaceable "$path" && ! was_deleted "$path"; } ||
+      fail "$root/project/$path has changed on the node, and so has the workstation's file: make them equal, or remove the workstation's"
   done < "$incoming/manifest"
 }
 
-# Runs while no container does. Only the files that a failed update has added are ever removed.
+# Runs while no container does. $root/manifest lists the files that need no work: one that the application has deleted, such as
+# SQLite's log, must not return. Only the files that a failed update has added are ever removed.
 place_files() { # VERSION
-  local sum mode path
-  ! cmp --silent -- "$1/manifest" "$root/manifest" || return 0
-  rm --force -- "$root/manifest"
+  local sum mode path file
+  touch -- "$root/manifest" "$root/added"
+  [ -s "$root/added" ] || [ -n "$(unplaced "$1")" ] || return 0
   cut -d ' ' -f 1,3- -- "$1/manifest" >> "$root/placed"
+  # a file that this version lacks stays listed, for a rollback
+  awk '{ path = substr($0, 70) } FILENAME == ARGV[1] { new[path] = $0; next } FILENAME == ARGV[2] { added[$0]; next }
+    (path in new) ? new[path] == $0 : !(path in added)' "$1/manifest" "$root/added" "$root/manifest" > "$root/manifest.new"
   sync --file-system -- "$root"
-  [ ! -e "$root/added" ] || while read -r path; do
+  mv -- "$root/manifest.new" "$root/manifest"
+  while read -r path; do
     [ -e "$1/files/$path" ] || ! is_replaceable "$path" || rm --force -- "$root/project/$path"
   done < "$root/added"
+  unplaced "$1" > "$root/manifest.new"
   while read -r sum mode path; do
     is_replaceable "$path" || continue
-    [ -e "$root/project/$path" ] || [ "$1" -ef "$root/current" ] || printf '%s\n' "$path" >> "$root/added"
+    file=$root/project/$path
     install --mode="$mode" -- "$1/files/$path" "$root/file.new"
-    [ ! -e "$root/project/$path" ] || chown --reference="$root/project/$path" -- "$root/file.new"
-    mkdir --parents -- "$(dirname -- "$root/project/$path")"
-    sync -- "$root/file.new"
-    mv --no-target-directory -- "$root/file.new" "$root/project/$path"
-  done < "$1/manifest"
+    if [ -e "$file" ]; then
+      chown --reference="$file" -- "$root/file.new"
+      case $(stat --format=%a -- "$file") in 644 | 755) ;; *) chmod --reference="$file" -- "$root/file.new" ;; esac
+    elif [ ! -e "$root/current/files/$path" ]; then
+      printf '%s\n' "$path" >> "$root/added"
+    fi
+    mkdir --parents -- "${file%/*}"
+    sync -- "$root/file.new" "$root/added"
+    mv --no-target-directory -- "$root/file.new" "$file"
+  done < "$root/manifest.new"
+  [ ! "$1" -ef "$root/current" ] || : > "$root/added"
+  cat -- "$root/manifest.new" >> "$root/manifest"
   sync --file-system -- "$root"
-  cp -- "$1/manifest" "$root/manifest"
 }
 
 restart_with() { # VERSION; without containers if it does not exist
@@ -87,6 +102,7 @@ within_space() {
   done
   wait $worker
 }
+pinned() { awk -v image="$1" '$2 == image { print $3; exit }' "$2/images"; } # IMAGE VERSION
 build() { compose_in "$incoming/files" "$incoming" build "$@" >&2; }
 
 # Prints the image's ID. A tag keeps its image until the revision changes.
@@ -96,11 +112,14 @@ fetch_image() { # SERVICE IMAGE build|pull [PLATFORM]
   if [ "$3" = build ]; then
     progress "building $2"
     within_space privately "the build of $1 failed" build "${anew[@]}" "$1" || return
-  else
-    [ ! -e "$root/current" ] || known=$(awk -v image="$2" '$2 == image { print $3; exit }' "$root/current/images")
+  elif ! grep --quiet --fixed-strings " $2 " "$incoming/images"; then
+    [ ! -e "$root/current" ] || known=$(pinned "$2" "$root/current")
     [ ${#anew[@]} != 0 ] || ! known=$(docker image inspect --format '{{.Id}}' -- "${known:-$2}" 2> /dev/null) || { echo "$known"; return 0; }
     progress "pulling $2"
     within_space docker pull --quiet ${4:+--platform "$4"} -- "$2" > /dev/null || return
+  else
+    pinned "$2" "$incoming"
+    return
   fi
   docker image inspect --format '{{.Id}}' -- "$2"
 }
@@ -119,7 +138,7 @@ prepare() { # SETTINGS READY
   printf '%s\n' "$2" > "$incoming/ready"
   refuse_conflicts
   privately 'Compose rejects the file' compose_in "$incoming/files" "$incoming" config --format json > "$incoming/config.json"
-  systemctl --quiet is-active -- "$unit" || restart_with "$run/nothing"
+  systemctl --quiet is-active -- "$unit" || { [ -e "$root/current" ] && (start_unit); } || restart_with "$run/nothing"
   # dockerd does not sync the layers that it unpacks, so a power cut may have damaged them
   [ ! -e "$root/fetching" ] || prune_images
   : > "$root/fetching"
@@ -134,7 +153,7 @@ prepare() { # SETTINGS READY
   query services > "$incoming/services"
   query outside > "$incoming/outside"
   # shellcheck disable=SC2016
-  query 'override($images[0])' --slurpfile images "$incoming/images.json" > "$incoming/override.json"
+  query 'override($images[0]; $version)' --arg version "$SRANDOM" --slurpfile images "$incoming/images.json" > "$incoming/override.json"
   sync --file-system -- "$root"
   rm -- "$root/fetching"
 }
@@ -148,7 +167,7 @@ adopt_incoming() {
 make_current() {
   ln --symbolic --force --no-target-directory -- "versions/${version##*/}" "$root/current.new"
   mv --no-target-directory -- "$root/current.new" "$root/current"
-  rm --force -- "$root/added"
+  rm --force -- "$root/added" "$root/advice"
   sync --file-system -- "$root"
 }
 tidy() {
@@ -161,15 +180,13 @@ deploy() {
   restart
 }
 
-# A container that its restart policy keeps starting is "running" for a part of the time.
-starts() { docker ps --all --quiet --filter label=com.docker.compose.oneoff=False | xargs docker --host "unix://$run/docker.sock" inspect --format '{{.RestartCount}}'; }
 prove() {
   local before
   for _ in 1 2 3; do
     await_healthy
-    before=$(starts)
+    before=$(containers)
     sleep 10
-    [ "$(starts)" != "$before" ] || ! check 2> /dev/null || return 0
+    [ "$(containers)" != "$before" ] || ! check 2> /dev/null || return 0
   done
   fail 'a container does not keep running'
 }
@@ -179,13 +196,18 @@ update() { # ADVICE for a failure
   trap '' HUP PIPE
   resume_above_at_exit
   adopt_incoming
-  if restart_with "$version" && "$0" prove; then
+  # an earlier attempt may have damaged the data before this one's snapshot
+  local advice=$1
+  if [ -e "$root/advice" ]; then advice+=" An earlier attempt had failed too, and said: $(cat "$root/advice")"; else echo "$1" > "$root/advice"; fi
+  sync --file-system -- "$root"
+  # somebody else's restart runs the previous version
+  if restart_with "$version" && "$0" prove && [ "$run/version" -ef "$version" ]; then
     make_current
     tidy
     return
   fi
   progress 'returning to the previous version'
-  "$0" restart || fail "The update failed, and the previous version does not work either. $1"
+  "$0" restart || fail "The update failed, and the previous version does not work either. $advice"
   tidy
-  fail "The update failed; the previous files and images run again. $1"
+  fail "The update failed; the previous files and images run again. $advice"
 }

@@ -55,7 +55,9 @@ is_active() {
 terminate() {
   # shellcheck disable=SC2046
   set -- "$1" $(parts "$1")
-  timeout 5 systemctl stop -- "$@" || systemctl kill --signal=KILL -- "$@" 2> /dev/null
+  timeout 5 systemctl stop -- "$@" && return
+  # Docker kills a hung container itself, and the other containers may have data to save
+  case $1 in cairn-compose-*) ;; *) systemctl kill --signal=KILL -- "$@" 2> /dev/null ;; esac
 }
 
 restart() { # UNIT
