@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param from the file on the workstation, as the cluster file names it
  * @param validate a command that must succeed with the new file before it is put in place
  * @param restarts whether a change needs a restart of the service instead of a reload
- * @param onChange in a container, the command that runs after a change
+ * @param onChange the command that runs after a change
  */
 public record ServiceFile(
     String path,
@@ -36,9 +36,12 @@ public record ServiceFile(
     }
   }
 
-  /** Whether systemd must read its unit files again after a change. */
+  /**
+   * Whether systemd must read its unit files again after a change. Quadlet generates units from its
+   * files only then (podman-systemd.unit(5)).
+   */
   public boolean isUnitFile() {
-    return path.contains("/systemd/system/");
+    return path.contains("/systemd/system/") || path.contains("/containers/systemd/");
   }
 
   /** Without the text, which may be a secret. */

@@ -2,6 +2,7 @@ package io.cairn.cluster.grammar;
 
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.ServiceFile;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,13 @@ public final class ServiceFileGrammar {
                   new Shape.Flag(),
                   "false",
                   "Whether a change restarts the service instead of reloading it.",
-                  "true")),
+                  "true"),
+              Key.optional(
+                  ON_CHANGE,
+                  new Shape.Text(TextRule.COMMAND),
+                  "none",
+                  "A command that runs on each node, also a standby, after the file has changed and before the service reloads.",
+                  "postmap /etc/postfix/virtual")),
           "The [configuration files](../services.md#configuration-files) of the service, the same on all its nodes.",
           "{ /etc/redis/local.conf: { from: redis.conf } }");
 
@@ -49,51 +56,54 @@ public final class ServiceFileGrammar {
         FILES, new Shape.Named(TextRule.NODE_FILE, new Shape.Fields(form)), "none", doc, example);
   }
 
-  private static Form form(Key afterChange) {
-    return Form.of(
-            Key.required(
-                CONTENT,
-                new Shape.Text(TextRule.CONTENT),
-                "The text of the file, unless `from` is given.",
-                "\"port = 5432\""),
-            Key.optional(
-                FROM,
-                new Shape.Text(TextRule.LOCAL_FILE),
-                "the text is in `content`",
-                "The text file to copy, relative to the cluster file.",
-                "conf/pg_hba.conf"),
-            Key.optional(
-                "owner",
-                new Shape.Text(TextRule.ACCOUNT),
-                "root",
-                "The user that owns the file.",
-                "postgres"),
-            Key.optional(
-                "group",
-                new Shape.Text(TextRule.ACCOUNT),
-                "root",
-                "The group of the file.",
-                "postgres"),
-            Key.optional(
-                "mode",
-                new Shape.Text(TextRule.MODE),
-                "0644; 0600 for a secret",
-                "The permissions of the file.",
-                "\"0640\""),
-            Key.optional(
-                "validate",
-                new Shape.Text(TextRule.COMMAND),
-                "none",
-                "A command that must succeed before the files are put in place. It sees the new files at their final paths.",
-                "nginx -t"),
-            afterChange,
-            Key.optional(
-                "secret",
-                new Shape.Flag(),
-                "false",
-                "Whether the text is kept out of plans, runbooks and journals. It requires `from`.",
-                "true"))
-        .instead(CONTENT, FROM);
+  private static Form form(Key... afterChange) {
+    List<Key> keys =
+        new ArrayList<>(
+            List.of(
+                Key.required(
+                    CONTENT,
+                    new Shape.Text(TextRule.CONTENT),
+                    "The text of the file, unless `from` is given.",
+                    "\"port = 5432\""),
+                Key.optional(
+                    FROM,
+                    new Shape.Text(TextRule.LOCAL_FILE),
+                    "the text is in `content`",
+                    "The text file to copy, relative to the cluster file.",
+                    "conf/pg_hba.conf"),
+                Key.optional(
+                    "owner",
+                    new Shape.Text(TextRule.ACCOUNT),
+                    "root",
+                    "The user that owns the file.",
+                    "postgres"),
+                Key.optional(
+                    "group",
+                    new Shape.Text(TextRule.ACCOUNT),
+                    "root",
+                    "The group of the file.",
+                    "postgres"),
+                Key.optional(
+                    "mode",
+                    new Shape.Text(TextRule.MODE),
+                    "0644; 0600 for a secret",
+                    "The permissions of the file.",
+                    "\"0640\""),
+                Key.optional(
+                    "validate",
+                    new Shape.Text(TextRule.COMMAND),
+                    "none",
+                    "A command that must succeed before the files are put in place. It sees the new files at their final paths.",
+                    "nginx -t")));
+    keys.addAll(List.of(afterChange));
+    keys.add(
+        Key.optional(
+            "secret",
+            new Shape.Flag(),
+            "false",
+            "Whether the text is kept out of plans, runbooks and journals. It requires `from`.",
+            "true"));
+    return Form.of(keys.toArray(Key[]::new)).instead(CONTENT, FROM);
   }
 
   /** The valid entries of the layer's {@code files}, by path. */

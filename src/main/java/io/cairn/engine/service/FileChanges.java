@@ -49,14 +49,17 @@ record FileChanges(
                 """)
                 .with("unit", layer.unit())
                 .with("marker", marker(layer))
-                .text());
+                .text()
+            + new OnChange(layer).probe());
   }
 
   static FileChanges of(Layer.Service layer, NodeFacts facts) {
     List<String> lines = facts.reply(name(layer)).map(Reply::out).orElse("").lines().toList();
     FileFacts seen = FileFacts.parse(layer.files(), lines);
     return new FileChanges(
-        layer.files().stream().filter(seen::differs).toList(),
+        layer.files().stream()
+            .filter(file -> seen.differs(file) || OnChange.isOwed(file, lines))
+            .toList(),
         seen,
         lines.contains("CanReload=yes"),
         Stream.of(Activation.RESTART, Activation.RELOAD)

@@ -200,12 +200,13 @@ record FilePlanner(Layer.Service layer, NodeName node, Context context) {
     if (active().isEmpty() || active().contains(node)) {
       calls.addAll(stage().validations());
     }
-    calls.add(
+    String commit =
         Shell.join(
             List.of(
                 "commit",
                 activation.map(Activation::word).orElse("none"),
-                answers ? "undo" : "keep")));
+                answers ? "undo" : "keep"));
+    calls.add(new OnChange(layer).around(commit, changes.files()));
     return Script.resource(FilePlanner.class, "write-files.sh")
         .withoutFinalNewline()
         .withShell(
@@ -220,6 +221,7 @@ record FilePlanner(Layer.Service layer, NodeName node, Context context) {
         .withShell(
             "check",
             activation.map(_ -> new ServiceCheck(layer, context.cluster()).functions()).orElse(""))
+        .withShell("onChange", OnChange.commands(changes.files()))
         .withShell("calls", String.join("\n", calls))
         .text();
   }

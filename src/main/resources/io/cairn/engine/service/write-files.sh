@@ -40,8 +40,18 @@ activate() { # reload|restart
   "$1" && works "$1" || { show_journal "$unit" $members; return 1; }
   start_dependents
 }
+run_command() {
+  said=$(cd / && umask 022 && timeout 120 sh -c "$1" 2>&1 < /dev/null) && return
+  printf '%s\n' "$said" | explain
+  printf 'on-change failed: %s\n' "$1" >&2
+  return 1
+}
+on_change() { @onChange@; }
+## The commands also have to undo what they derived from the new files.
+revert() { restore_all; on_change || true; }
+
 roll_back() { # reload|restart
-  restore_all
+  revert
   if { [ "$1" = reload ] && all_active "$unit" $members && activate reload; } || activate restart; then
     rm -f -- "$marker"
     outcome='works again'
@@ -62,6 +72,7 @@ commit() { # reload|restart|none undo|keep
     echo "$1" >> "$marker"
   fi
   place_all || { restore_all; echo 'a file could not be written; the previous files are back in place' >&2; exit 1; }
+  on_change || { revert; echo 'the previous files are back in place' >&2; exit 1; }
   result=1
   if [ "$1" = none ] || activate "$1"; then
     rm -f -- "$marker"

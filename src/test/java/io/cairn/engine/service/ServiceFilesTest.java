@@ -88,6 +88,46 @@ final class ServiceFilesTest {
   }
 
   @Test
+  void onChangeRunsOnEachNodeBeforeTheReloadAndOnlyOnce() {
+    String files =
+        "/etc/app/app.conf: { content: new, on-change: cat /etc/app/app.conf >> /var/log/calls }";
+    Stack stack = node.stack(files, "active");
+    assertThat(node.apply(stack, "n1", "cat /var/log/calls")).isEqualTo("new\nreload\n");
+    assertThat(node.apply(stack, "n2", "cat /var/log/calls")).isEqualTo("new\n");
+    node.afterApplying(files);
+    assertThat(steps(node.stack(files, "active"), "n1")).isEmpty();
+  }
+
+  @Test
+  void aFailedOnChangeIsRepeatedWithThePreviousFiles() {
+    Stack stack =
+        node.stack(
+            "/etc/app/app.conf: { content: new, on-change: grep b /etc/app/app.conf > /etc/map }",
+            "active");
+    assertThat(node.apply(stack, "n1", "cat /var/log/calls /etc/map"))
+        .endsWith("the previous files are back in place\nfailed\nb\n");
+  }
+
+  @Test
+  void anInterruptedOnChangeIsOwedAfterAReboot() {
+    String files = "/etc/app/app.conf: { content: new, on-change: echo ran >> /var/log/calls }";
+    node.after(INTERRUPT);
+    node.afterApplying(files);
+    node.after("rm -r /run/cairn; : > /var/log/calls");
+    assertThat(node.apply(node.stack(files, "active"), "n2", "cat /var/log/calls"))
+        .isEqualTo("ran\n");
+  }
+
+  @Test
+  void aChangedQuadletFileIsAUnitFile() {
+    Stack stack = node.stack("/etc/containers/systemd/app.container: { content: new }", "active");
+    assertThat(node.apply(stack, "n1", "cat /var/log/reloads /var/log/calls"))
+        .isEqualTo("daemon-reload\nrestart\n");
+    assertThat(node.apply(stack, "n2", "cat /var/log/reloads /var/log/calls"))
+        .isEqualTo("daemon-reload\n");
+  }
+
+  @Test
   void filesAreInPlaceBeforeTheFirstStart() {
     Stack stack = node.stack("/etc/app/app.conf: { content: new }", "inactive");
     assertThat(plan(stack).after("app/start@n1")).contains("app/files@n1");

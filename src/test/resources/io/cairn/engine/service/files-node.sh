@@ -35,6 +35,7 @@ case $* in
   *RequiredBy*app.service) echo proxy.service ;;
   *RequiredBy*proxy.service) echo edge.service ;;
   *is-active*) [ ! -e "$4.down" ] ;;
+  daemon-reload) echo daemon-reload >> /var/log/reloads ;;
   start*) shift 2; for unit; do rm -f "$unit.down"; done ;;
   reload* | restart*)
     [ ! -e interrupt ] || { rm interrupt; kill -9 $PPID; }
