@@ -357,6 +357,8 @@ public enum Code implements MessageCode {
   STATE_DIFFERS("STATE-04", "Layer is stopped or paused on only some of its nodes"),
   STATE_INTERRUPTS_PAUSED("STATE-05", "Change would interrupt a paused layer"),
 
+  TIMER_FAILED("TIMER-01", "The last run of a job failed"),
+
   UPS_FOREIGN("UPS-01", "NUT has a configuration that Cairn did not write"),
   UPS_UNWATCHED("UPS-02", "The node does not watch its UPS"),
   UPS_BATTERY("UPS-03", "The UPS is on battery, or needs a new one");

@@ -309,7 +309,7 @@ public sealed interface Layer {
    * A workload at the top of a stack: a guest, a service or a floating IP. It provides no block
    * device.
    */
-  sealed interface Top extends Layer permits Guest, Address, Application, Export, Gluster {
+  sealed interface Top extends Layer permits Guest, Address, Application, Export, Gluster, Timer {
     /** Its identifying detail, as in {@code 10.1.0.20/24}; empty if the name is enough. */
     Optional<String> label();
 

@@ -11,6 +11,7 @@ import io.cairn.engine.systemd.MemberUnits;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Timer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Printable;
 import io.cairn.shell.Script;
@@ -104,7 +105,9 @@ public record JournalQuery(Cluster cluster, Optional<Layer> layer, boolean withO
         .flatMap(
             each ->
                 Stream.concat(
-                    Units.active(each, cluster).stream(),
+                    each instanceof Timer timer
+                        ? Stream.of(timer.unit(), timer.jobUnit())
+                        : Units.active(each, cluster).stream(),
                     each instanceof Layer.Drbd
                         ? Stream.of(DrbdPaths.upUnit(each.name()), DrbdPaths.bootUnit(each.name()))
                         : Stream.empty()))

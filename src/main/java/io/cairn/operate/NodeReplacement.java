@@ -10,6 +10,7 @@ import io.cairn.engine.step.Step;
 import io.cairn.engine.step.Subject;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Timer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
@@ -151,7 +152,10 @@ public final class NodeReplacement {
   private static List<LayerName> inUse(Context context, NodeName node) {
     Set<LayerName> tops =
         context.cluster().layers().values().stream()
-            .filter(layer -> context.cluster().above(layer).isEmpty() && !layer.isExisting())
+            .filter(
+                layer ->
+                    context.cluster().above(layer).stream().allMatch(Timer.class::isInstance)
+                        && !layer.isExisting())
             .map(Layer::name)
             .collect(Collectors.toSet());
     List<LayerName> found = new ArrayList<>();
@@ -181,7 +185,8 @@ public final class NodeReplacement {
                         : Stream.of())
             .collect(Collectors.toSet());
     return cluster.layers().values().stream()
-        .filter(layer -> cluster.above(layer).isEmpty())
+        .filter(layer -> !(layer instanceof Timer))
+        .filter(layer -> cluster.above(layer).stream().allMatch(Timer.class::isInstance))
         .filter(layer -> cluster.nodesOf(layer).contains(node))
         .filter(layer -> cluster.mobility(layer).resource().isEmpty())
         .map(Layer::name)

@@ -13,6 +13,7 @@ import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Timer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.plan.Plan;
 import io.cairn.plan.Selection;
@@ -137,7 +138,7 @@ public final class Snapshots {
             .filter(
                 user ->
                     user instanceof Layer.Top
-                        && !(user instanceof Layer.Address)
+                        && !(user instanceof Layer.Address || user instanceof Timer)
                         && !user.equals(named))
             .map(user -> user.name().text())
             .distinct()

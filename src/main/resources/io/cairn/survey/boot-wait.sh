@@ -6,7 +6,8 @@
 since_boot() { up=$1; { read -r up rest < @uptime@; } 2> /dev/null; up=${up%%.*}; }
 starting() {
 @aboutToStart@
-systemctl --no-legend list-jobs @units@ 2> /dev/null | while read -r job unit rest; do echo "$unit"; done
+## a timer's job counts as starting for as long as it runs
+systemctl --no-legend list-jobs @units@ 2> /dev/null | while read -r job unit rest; do case $unit in cairn-timer-*) ;; *) echo "$unit" ;; esac; done
 }
 since_boot @bootSeconds@
 # while I/O is suspended, units that need the device never finish starting

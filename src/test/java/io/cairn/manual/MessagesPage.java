@@ -44,6 +44,7 @@ final class MessagesPage {
           Map.entry("LXC", "containers"),
           Map.entry("NET", "networks"),
           Map.entry("NOTIFY", "alerts"),
+          Map.entry("TIMER", "scheduled jobs"),
           Map.entry("UPS", "the UPS"),
           Map.entry("NODE", "nodes"),
           Map.entry("RAID", "RAID arrays"),

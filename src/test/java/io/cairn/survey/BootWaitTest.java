@@ -68,6 +68,16 @@ class BootWaitTest {
       """;
 
   @Test
+  void doesNotWaitForAScheduledJob() throws Exception {
+    assertThat(
+            run(
+                "60.20 30.00\n",
+                "98 cairn-timer-tidy.service start running\n",
+                BootWait.Suspects.JUST_BOOTED))
+        .doesNotContain("tidy");
+  }
+
+  @Test
   void startsNoProcessOnANodeThatIsUpForLong() throws Exception {
     assertThat(run("901.20 3000.00\n", JOBS, BootWait.Suspects.JUST_BOOTED)).isEmpty();
     assertThat(folder.resolve("asked")).doesNotExist();

@@ -22,6 +22,7 @@ import io.cairn.engine.pacemaker.PacemakerEngine;
 import io.cairn.engine.raid.ExistingArrays;
 import io.cairn.engine.raid.RaidEngine;
 import io.cairn.engine.service.ServiceEngine;
+import io.cairn.engine.timer.TimerEngine;
 import io.cairn.engine.ups.UpsEngine;
 import io.cairn.handover.HandOverEngine;
 import io.cairn.operate.UpdateSnapshots;
@@ -52,6 +53,7 @@ public final class AllEngines {
                 new ServiceEngine(),
                 new ComposeEngine(UpdateSnapshots::of),
                 new ExportEngine(),
+                new TimerEngine(),
                 new PacemakerEngine(),
                 new BackupEngine(),
                 new NotifyEngine(),

@@ -108,7 +108,7 @@ final class ForeignSyntaxHints {
       return "Cairn runs systemd units, not Pacemaker resource agents.";
     }
     if (text.endsWith(".timer")) {
-      return "A timer cannot be a layer. Put a file for /etc/cron.d into the service's 'files', with a command that begins: mountpoint -q DIRECTORY &&";
+      return "A timer unit needs a layer with 'type: timer'.";
     }
     return text.matches(".*\\.(?:" + TypoSuggestions.OTHER_UNITS + ")")
         ? "The unit must be a service. The sockets, timers and paths that trigger it follow it."

@@ -110,7 +110,8 @@ public final class LayerGrammar {
               VmGrammar.TYPES,
               List.of(GlusterGrammar.GLUSTER),
               ServiceGrammar.TYPES,
-              ExportGrammar.TYPES)
+              ExportGrammar.TYPES,
+              List.of(TimerGrammar.TIMER))
           .flatMap(List::stream)
           .toList();
 

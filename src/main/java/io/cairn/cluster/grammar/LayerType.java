@@ -60,6 +60,7 @@ public record LayerType(
     NOTHING("a container"),
     MACHINE("a virtual machine"),
     ADDRESS("a floating IP"),
+    TIMER("a timer"),
     SERVICE("a service");
 
     private final String noun;
@@ -76,7 +77,8 @@ public record LayerType(
     public boolean isExclusive() {
       return switch (this) {
         case PARTITION, ARRAY, VOLUME, THIN, REPLICA -> true;
-        case DISK, GROUP, POOL, FILE_SYSTEM, SHARED, NOTHING, MACHINE, ADDRESS, SERVICE -> false;
+        case DISK, GROUP, POOL, FILE_SYSTEM, SHARED, NOTHING, MACHINE, ADDRESS, TIMER, SERVICE ->
+            false;
       };
     }
   }

@@ -144,6 +144,11 @@ public enum TextRule {
   COMPOSE_SERVICE(
       "a service name", "a key of the Compose file's services", "[A-Za-z0-9._-]+", _ -> true),
   REVISION("a revision", "any text on one line", Patterns.LINE, _ -> true),
+  TIMER_UNIT(
+      "the name of a timer unit",
+      "a package's unit with its suffix, as in certbot.timer",
+      "(?!cairn-)(?!.*@\\.timer$)[A-Za-z0-9][A-Za-z0-9:_.@-]*\\.timer",
+      _ -> true),
   PACKAGE(
       "a package name",
       "a package as apt names it, as in postgresql",

@@ -46,6 +46,7 @@ final class TypoSuggestions {
       case EXPORT_PATH ->
           text.startsWith("/") ? first(rule, text.replaceFirst(".*/(?=.)", "")) : "";
       case PERCENT -> first(rule, text + "%");
+      case TIMER_UNIT -> first(rule, text.replaceFirst("\\.(?:service|timer)$", "") + ".timer");
       case UNIT -> first(rule, service(text));
       case BACKUP_PLACE -> text.contains("://") ? "" : first(rule, "sftp:" + text);
       case CLUSTER_NAME,

@@ -117,7 +117,8 @@ final class ArrayChecks {
       } else if (isOneOfSeveral(layer)
           && offer != ProvidedKind.MACHINE // VmDiskChecks
           && !isServiceOverResources(name)
-          && !(offer == ProvidedKind.SERVICE && areOver(replica, backings))) {
+          && !((offer == ProvidedKind.SERVICE || offer == ProvidedKind.TIMER)
+              && areOver(replica, backings))) {
         problems.add(
             problems
                 .at(ProblemCode.MIXED_REPLICA, over.at())

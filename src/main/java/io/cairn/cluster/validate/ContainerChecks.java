@@ -36,7 +36,7 @@ final class ContainerChecks {
                   fileSystem(name, layer);
                   Draft.withNics(layer).forEach(nic -> network(name, layer, nic));
                 }
-                case SERVICE -> once(name, layer);
+                case SERVICE, TIMER -> once(name, layer);
                 default -> {}
               }
             });

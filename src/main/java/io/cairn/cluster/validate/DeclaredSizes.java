@@ -67,7 +67,7 @@ final class DeclaredSizes {
               .or(() -> layer.word("size").flatMap(word -> Size.parse(word.text())))
               .map(size -> Extents.holding(size).size());
       case REPLICA -> Draft.over(layer, node).stream().findFirst().flatMap(this::of);
-      case DISK, GROUP, POOL, FILE_SYSTEM, SHARED, NOTHING, MACHINE, ADDRESS, SERVICE ->
+      case DISK, GROUP, POOL, FILE_SYSTEM, SHARED, NOTHING, MACHINE, ADDRESS, TIMER, SERVICE ->
           Optional.empty();
     };
   }

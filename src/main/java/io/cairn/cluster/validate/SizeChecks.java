@@ -105,6 +105,7 @@ final class SizeChecks {
               NOTHING,
               MACHINE,
               ADDRESS,
+              TIMER,
               SERVICE ->
               false;
         };

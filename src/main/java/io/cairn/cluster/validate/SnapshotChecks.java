@@ -62,6 +62,7 @@ final class SnapshotChecks {
                     SHARED,
                     MACHINE,
                     ADDRESS,
+                    TIMER,
                     SERVICE -> {}
               }
             });

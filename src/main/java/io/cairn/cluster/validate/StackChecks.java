@@ -132,6 +132,7 @@ final class StackChecks {
               NOTHING,
               MACHINE,
               ADDRESS,
+              TIMER,
               SERVICE ->
               "";
         };

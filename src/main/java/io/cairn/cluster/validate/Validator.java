@@ -38,6 +38,7 @@ public final class Validator {
     new ExportChecks(draft, stack, problems).run();
     new ServiceFileChecks(draft, problems).run();
     new ReadyChecks(draft, problems).run();
+    new TimerChecks(draft, stack, problems).run();
     new YieldChecks(draft, stack, problems).run();
     new VmChecks(draft, problems).run();
     new VmDiskChecks(draft, stack, problems).run();

@@ -269,7 +269,7 @@ final class VolumeChecks {
       case GROUP, POOL, THIN ->
           !Draft.isExisting(layer)
               && Draft.over(layer, node).stream().allMatch(below -> isRedundant(below, node));
-      case DISK, PARTITION, FILE_SYSTEM, SHARED, NOTHING, MACHINE, ADDRESS, SERVICE -> false;
+      case DISK, PARTITION, FILE_SYSTEM, SHARED, NOTHING, MACHINE, ADDRESS, TIMER, SERVICE -> false;
     };
   }
 

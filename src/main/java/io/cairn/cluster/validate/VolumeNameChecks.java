@@ -131,6 +131,7 @@ final class VolumeNameChecks {
                     NOTHING,
                     MACHINE,
                     ADDRESS,
+                    TIMER,
                     SERVICE -> {}
               }
             });

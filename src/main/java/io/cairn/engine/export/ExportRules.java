@@ -6,6 +6,7 @@ import io.cairn.diagnostic.Location;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Share;
+import io.cairn.graph.Timer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,7 +22,10 @@ final class ExportRules {
       for (Layer.Export export : server.exports()) {
         if (export.share() instanceof Share.Nfs nfs) {
           cluster.above(server.storage(export)).stream()
-              .filter(other -> !(other instanceof Layer.Address) && !hasSameClients(other, nfs))
+              .filter(
+                  other ->
+                      !(other instanceof Layer.Address || other instanceof Timer)
+                          && !hasSameClients(other, nfs))
               .findFirst()
               .ifPresent(other -> findings.add(reaches(export, other)));
         }

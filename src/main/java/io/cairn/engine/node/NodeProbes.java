@@ -3,6 +3,7 @@ package io.cairn.engine.node;
 import io.cairn.engine.NotifyMarker;
 import io.cairn.engine.ReleaseMarker;
 import io.cairn.engine.Smart;
+import io.cairn.engine.TimerMarker;
 import io.cairn.engine.UpsMarker;
 import io.cairn.engine.fact.Distribution;
 import io.cairn.engine.fact.Probe;
@@ -41,6 +42,7 @@ final class NodeProbes {
                 NotifyMarker.SCRIPT,
                 UpsMarker.SCRIPT,
                 ReleaseMarker.SCRIPT,
+                TimerMarker.SCRIPT,
                 Smart.SCRIPT,
                 candidates(packages))));
     probes.add(new Probe(TIME, TIME_SCRIPT, TimeFacts.UNITS));

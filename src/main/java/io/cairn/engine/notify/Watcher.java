@@ -2,6 +2,7 @@ package io.cairn.engine.notify;
 
 import io.cairn.engine.NotifyMarker;
 import io.cairn.engine.Smart;
+import io.cairn.engine.TimerMarker;
 import io.cairn.engine.fact.AdminState;
 import io.cairn.engine.fact.FailureSimulation;
 import io.cairn.engine.step.Locks;
@@ -40,7 +41,9 @@ final class Watcher {
                 part("alerts.sh").withShell("lock", Locks.NODE),
                 part("replicas.sh").withShell("lock", Locks.NODE),
                 part("storage.sh").withShell("smart", Smart.SCRIPT.indent(2).strip()),
-                part("workloads.sh").withShell("markers", AdminState.MARKERS),
+                part("workloads.sh")
+                    .withShell("timers", TimerMarker.DIRECTORY)
+                    .withShell("markers", AdminState.MARKERS),
                 part("membership.sh"),
                 part("takeover.sh")
                     .withShell("simulation", FailureSimulation.SCRIPT.indent(2).strip())

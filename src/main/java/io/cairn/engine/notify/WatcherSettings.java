@@ -10,6 +10,7 @@ import io.cairn.engine.systemd.MemberUnits;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Timer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
@@ -63,6 +64,7 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
         .findAny()
         .ifPresent(_ -> checks.addAll(List.of("split_brains", "hung_disks")));
     on(Layer.ThinPool.class).findAny().ifPresent(_ -> checks.add("pools"));
+    on(Timer.class).findAny().ifPresent(_ -> checks.add("timers"));
     cluster.backup().ifPresent(_ -> checks.add("backups"));
     if (members.contains(node)) {
       checks.addAll(List.of("membership", "bans", "takeovers", "standbys"));
@@ -143,11 +145,12 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
   }
 
   /**
-   * The arguments of the script's {@code check_workload}; none for a layer that yields, and so
-   * stops at times.
+   * The arguments of the script's {@code check_workload}; none for a timer, or a layer that yields,
+   * and so stops at times.
    */
   private Stream<List<String>> workload(Layer.Top layer) {
-    if (cluster.downFrom(layer).stream().anyMatch(each -> cluster.yieldsTo(each).isPresent())) {
+    if (layer instanceof Timer
+        || cluster.downFrom(layer).stream().anyMatch(each -> cluster.yieldsTo(each).isPresent())) {
       return Stream.empty();
     }
     Optional<HealthCheck> check =

@@ -5,6 +5,7 @@ import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Share;
+import io.cairn.graph.Timer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.nio.charset.StandardCharsets;
@@ -50,6 +51,7 @@ public final class Units {
       case Layer.Export export -> Optional.of(server(export, cluster));
       case Layer.GlusterVolume _ -> Optional.empty();
       case Layer.Machine machine -> Optional.of(own("machine", machine.name()));
+      case Timer timer -> Optional.of(timer.unit());
       case Layer.Top top -> Optional.of(own(top.type(), top.name()));
     };
   }

@@ -8,6 +8,7 @@ import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Neighbors;
+import io.cairn.graph.Timer;
 import io.cairn.graph.VmDisks;
 import io.cairn.graph.storage.FileSystemFormat;
 import io.cairn.shell.Shell;
@@ -42,6 +43,7 @@ record LayerCommands(Layer layer, Cluster cluster, Engines engines) {
                 : layer instanceof Layer.Service
                         || layer instanceof Layer.Export
                         || layer instanceof Layer.Address
+                        || layer instanceof Timer
                     ? "removes it and all layers over it, and keeps the data below"
                     : "removes it, its data and all layers over it"));
     return uses;

@@ -4,6 +4,7 @@ import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Mobility;
+import io.cairn.graph.Timer;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -20,7 +21,8 @@ record UnlocatedLayers(List<Layer> layers, Health health) {
   private static final int NAMED = 3;
 
   static Optional<UnlocatedLayers> of(Status status) {
-    List<Layer> shown = status.shownLayers();
+    List<Layer> shown =
+        status.shownLayers().stream().filter(layer -> !(layer instanceof Timer)).toList();
     List<Layer> layers =
         shown.stream()
             .filter(layer -> !status.nodesOf(layer).stream().allMatch(status::answered))

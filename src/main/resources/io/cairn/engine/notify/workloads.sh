@@ -1,6 +1,6 @@
-## A part of notify.sh: services, containers, VMs, exports and floating IPs.
+## A part of notify.sh: services, containers, VMs, exports, floating IPs and timers.
 # shellcheck disable=SC2034 # the parts and the settings share their variables
-## Inputs: self
+## Inputs: layers self
 
 # Whether the layer should run here now. 'cairn destroy' removes its unit, or Cairn's drop-in.
 is_expected() {
@@ -26,3 +26,19 @@ check_workload() {
 
 check_workloads() { is_any_suspended || each_workload check_workload; }
 
+
+# The result of the last run moves with the job's file system, and so does the alert.
+check_timers() {
+  ! is_any_suspended || return 0
+  for layer in $layers; do
+    key=job-$layer report=''
+    [ ! -e "@timers@$layer.sh" ] || report=$(timeout 20 sh "@timers@$layer.sh" report) || continue
+    case $report in
+      *'failure '*) ! is_due "$key" 0 ||
+        raise "$key" job-failed warning "$layer" "the job $layer has failed" "Last run: ${report#*failure }." "cairn logs $layer" ;;
+      '') ! is_over "$key" ||
+        resolve "$key" job-recovered "$layer" "$layer is no longer scheduled on $self" 'The timer was moved, stopped or removed.' ;;
+      *) ! is_over "$key" || resolve "$key" job-recovered "$layer" "the job $layer works again" 'Its last run succeeded.' ;;
+    esac
+  done
+}

@@ -256,6 +256,29 @@ class ResourceAlertsTest {
   }
 
   @Test
+  void aFailedJobIsAWarning() throws IOException {
+    String file =
+        MANUAL.replace(
+            "backup:", "  tidy: { type: timer, over: data, every: 5m, run: tidy }\nbackup:");
+    assertThat(
+            run(
+                file,
+                "db1",
+                """
+            install -D /dev/null /etc/systemd/system/cairn-timer-tidy.timer
+            mkdir /usr/local/lib/cairn/timers; cd /usr/local/lib/cairn/timers
+            echo 'echo active yes' > tidy.sh; pass 60
+            echo 'echo failure the job was interrupted' >> tidy.sh; pass 120
+            echo 'echo active yes' > tidy.sh; pass 90
+            """))
+        .isEqualTo(
+            """
+            60 warning job-failed: the job tidy has failed [cairn logs tidy]
+            210 ok job-recovered: the job tidy works again []
+            """);
+  }
+
+  @Test
   void aStandbyThatWouldNotTakeOverIsReportedOutsideMaintenance() throws IOException {
     assertThat(
             run(

@@ -8,6 +8,7 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Timer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.InterfaceName;
@@ -240,6 +241,8 @@ public final class DrbdUnits {
   private static Stream<Layer> startedBy(Layer.Drbd resource, Cluster cluster) {
     boolean isLast = cluster.groupOf(resource).last().equals(resource);
     return cluster.movingWith(resource).stream()
+        // the resource agent monitors every unit of the target
+        .filter(layer -> !(layer instanceof Timer))
         .filter(layer -> layer instanceof Layer.Drbd ? layer.equals(resource) : isLast);
   }
 

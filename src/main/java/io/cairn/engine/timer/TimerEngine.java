@@ -1,0 +1,131 @@
+package io.cairn.engine.timer;
+
+import io.cairn.engine.Activatable;
+import io.cairn.engine.Context;
+import io.cairn.engine.LayerGuide;
+import io.cairn.engine.LayerState;
+import io.cairn.engine.Requirements;
+import io.cairn.engine.TimerMarker;
+import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.fact.Probe;
+import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.PlanSymbol;
+import io.cairn.engine.step.Step;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.Layer;
+import io.cairn.graph.Timer;
+import io.cairn.graph.name.LayerName;
+import io.cairn.graph.name.NodeName;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The engine for scheduled jobs. */
+public final class TimerEngine implements Activatable {
+  @Override
+  public String name() {
+    return "timer";
+  }
+
+  @Override
+  public boolean owns(Layer layer) {
+    return layer instanceof Timer;
+  }
+
+  @Override
+  public Requirements requirements(Layer layer, Cluster cluster) {
+    return Requirements.NOTHING;
+  }
+
+  @Override
+  public LayerGuide guide(Layer layer, Cluster cluster) {
+    return new TimerGuide((Timer) layer);
+  }
+
+  @Override
+  public List<Probe> probes(Cluster cluster, NodeName node) {
+    return timers(cluster, node)
+        .map(layer -> new TimerFiles(layer, cluster))
+        .flatMap(
+            files ->
+                Stream.concat(
+                    files.all().stream().map(ManagedFile::probe),
+                    Stream.of(TimerFacts.probe(files))))
+        .toList();
+  }
+
+  @Override
+  public List<Step> plan(Context context) {
+    return context.onEachNode(
+        node -> context.facts(node).map(facts -> on(node, facts, context)).orElse(List.of()));
+  }
+
+  private static List<Step> on(NodeName node, NodeFacts facts, Context context) {
+    List<LayerName> declared = timers(context.cluster(), node).map(Timer::name).toList();
+    List<LayerName> obsolete =
+        TimerMarker.on(facts).stream().filter(name -> !declared.contains(name)).toList();
+    return Stream.concat(
+            obsolete.stream()
+                .map(
+                    name ->
+                        remove(
+                            Step.node("timer", "remove-" + name, node),
+                            name,
+                            node,
+                            "the file no longer declares it")),
+            timers(context.cluster(), node)
+                .flatMap(
+                    layer ->
+                        new TimerPlanner(layer, node, context).steps(facts, obsolete).stream()))
+        .toList();
+  }
+
+  @Override
+  public List<Step> destroy(Layer layer, Context context) {
+    return context.cluster().nodesOf(layer).stream()
+        .filter(node -> context.mayDestroy(layer) && context.facts(node).isPresent())
+        .map(
+            node ->
+                remove(
+                    Step.layer(layer.name(), "remove", node),
+                    layer.name(),
+                    node,
+                    "it is to be destroyed"))
+        .toList();
+  }
+
+  private static Step remove(Step.Builder step, LayerName name, NodeName node, String why) {
+    return step.says("Remove the timer " + name + ", and end its job", why)
+        .mark(PlanSymbol.DESTROY)
+        .effect(Effect.DISRUPTIVE)
+        .runs(TimerPlanner.removal(name))
+        .provides(Condition.gone(name, node))
+        .build();
+  }
+
+  /** None: systemd starts the timer with the layers below, so it cannot fail a move. */
+  @Override
+  public List<Step> start(Layer layer, NodeName node, Context context) {
+    return List.of();
+  }
+
+  /** None: systemd stops the timer and its job before the layers below. */
+  @Override
+  public List<Step> stop(Layer layer, NodeName node, Context context) {
+    return List.of();
+  }
+
+  @Override
+  public List<LayerState> states(Context context) {
+    return context.onEachNode(
+        node ->
+            timers(context.cluster(), node)
+                .map(layer -> new TimerState(layer, node, context).get())
+                .toList());
+  }
+
+  private static Stream<Timer> timers(Cluster cluster, NodeName node) {
+    return cluster.bottomUpOn(node).stream().filter(Timer.class::isInstance).map(Timer.class::cast);
+  }
+}

@@ -1,0 +1,98 @@
+## The script of one timer, installed on its nodes.
+# sh NAME.sh begin|end|report|remove
+# The record is one line: the time of the last start, the invocation ID until that run has ended, and the last result.
+export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+umask 022
+timer=@timer@ job=@job@ record=@record@ refusal=@refusal@
+
+# The directory may belong to the service's user, so no link is followed (dd(1): nofollow, excl).
+read_record() {
+  line=$(dd if="$record" iflag=nofollow,nonblock bs=200 count=1 2> /dev/null | grep -a -x -E '[1-9][0-9]{0,10} [0-9a-f-]+ [A-Za-z0-9 +-]+')
+  read -r started invocation result <<END
+${line:-0 - success}
+END
+}
+
+write_record() {
+  rm -f -- "$record~" && echo "$*" | dd of="$record~" conv=excl,fsync status=none &&
+    mv -f -T -- "$record~" "$record" && sync -- "${record%/*}"
+}
+
+# With 255, ExecCondition= fails the unit; with 1, it skips the unit (systemd.service(5)).
+refuse() {
+  echo "$1" >&2
+  mkdir -p "${refusal%/*}" && echo "$started $1" > "$refusal"
+  exit 255
+}
+
+# Whether a due time has passed since the last start on any node. A timer without calendar events is always due.
+# An event is shown as "{ OnCalendar=EVENT ; next_elapse=... }" (systemd, systemctl-show.c). The line "(in UTC)" follows
+# unless the local time is UTC (analyze-calendar.c).
+is_due() {
+  events=$(systemctl show --property=TimersCalendar --value -- "$timer") || refuse 'systemd does not show the schedule'
+  [ -n "$events" ] || return 0
+  while read -r event; do
+    event=${event#*OnCalendar=}
+    times=$(systemd-analyze calendar --base-time="@$started" -- "${event%% ;*}") || refuse 'the schedule cannot be evaluated'
+    next=$(echo "$times" | awk '/Next elapse:|\(in UTC\):/ && NF > 4 { time = $4 " " $5 } END { print time }')
+    [ -z "$next" ] || [ "$(date --utc --date="$next" +%s)" -gt "$now" ] || return 0
+  done <<END
+$events
+END
+  return 1
+}
+
+begin() {
+  rm -f -- "$refusal"
+  read_record
+  now=$(date +%s)
+  mountpoint --quiet -- "${record%/*}" || refuse "${record%/*} is not mounted"
+  [ "$started" -le $((now + 3600)) ] || refuse "the last start is in the future: a clock is or was wrong"
+  [ "$started" = 0 ] || is_due || { echo 'skipped: the job was already started for this due time'; exit 1; }
+  [ "$invocation" = - ] || result=interrupted
+  write_record "$now" "$INVOCATION_ID" "$result" || refuse "$record cannot be written"
+}
+
+# ExecStopPost= also follows a skipped run. The variables are those of systemd.exec(5).
+end() {
+  read_record
+  [ "$invocation" != "$INVOCATION_ID" ] || write_record "$started" - "$SERVICE_RESULT ${EXIT_STATUS-}"
+}
+
+# Prints nothing, and leaves the file system alone, unless the timer is active.
+report() {
+  systemctl --quiet is-active -- "$timer" || return 0
+  echo 'active yes'
+  read_record
+  if [ "$invocation" != - ]; then
+    unfinished=$invocation
+    case $(systemctl is-active -- "$job") in
+      # the run may have ended just now
+      inactive | failed) read_record; [ "$invocation" != "$unfinished" ] || result=interrupted ;;
+      *) echo 'running yes' ;;
+    esac
+  fi
+  [ "$started" = 0 ] || date --utc --date="@$started" '+started %F %T UTC'
+  sed -n "s/^$started /failure the job was not started: /p" "$refusal" 2> /dev/null | grep . || case $result in
+    success*) ;;
+    interrupted | 'signal TERM') echo 'failure the job was interrupted' ;;
+    exit-code*) echo "failure the job ended with exit status ${result#* }" ;;
+    *) echo "failure the job ended with the result: $result" ;;
+  esac
+}
+
+remove() {
+  # 5: there is no such unit (systemctl(1), "Exit status")
+  for unit in "$timer" "$job"; do systemctl stop -- "$unit" || [ $? = 5 ] || exit 1; done
+  systemctl reset-failed -- "$timer" "$job" 2> /dev/null
+  rm -f -- "$record" "$refusal"
+  rm -f -- /etc/systemd/system/*.wants/"$timer" @unitFiles@ && systemctl daemon-reload && rm -- "$0"
+}
+
+case ${1-} in
+  begin) begin ;;
+  end) end ;;
+  report) report ;;
+  remove) remove ;;
+  *) exit 2 ;;
+esac
