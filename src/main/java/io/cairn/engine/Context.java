@@ -34,12 +34,14 @@ public final class Context {
   private final Observed observed;
   private final Engines engines;
   private final Set<LayerName> allowedDestruction;
-  private final boolean isAdopting;
+  private final Purpose purpose;
   private final Memoized derived = new Memoized();
+
+private enum Purpose { ORDINARY, ADOPTING, RESTORING }
 
   public Context(
       Cluster cluster, Observed observed, Engines engines, Set<LayerName> allowedDestruction) {
-    this(cluster, observed, engines, allowedDestruction, false);
+    this(cluster, observed, engines, allowedDestruction, Purpose.ORDINARY);
   }
 
   private Context(
@@ -47,8 +49,8 @@ public final class Context {
       Observed observed,
       Engines engines,
       Set<LayerName> allowedDestruction,
-      boolean isAdopting) {
-    this.isAdopting = isAdopting;
+      Purpose purpose) {
+ this.purpose = purpose;
     this.cluster = cluster;
     this.observed = observed;
     this.engines = engines;
@@ -60,14 +62,24 @@ public final class Context {
 
   /** The context for planning a {@link HandOver}. */
   public Context adopting() {
-    return new Context(cluster, observed, engines, Set.of(), true);
+    return new Context(cluster, observed, engines, Set.of(), Purpose.ADOPTING);
   }
 
   /**
    * Whether existing objects that match their layers are accepted, though they lack Cairn's marks.
    */
   public boolean isAdopting() {
-    return isAdopting;
+    return purpose == Purpose.ADOPTING;
+  }
+
+  /** The context for starting layers after a restore. */
+  public Context restoring() {
+    return new Context(cluster, observed, engines, Set.of(), Purpose.RESTORING);
+  }
+
+  /** Whether applications keep their restored version: the declared one may have done the damage. */
+  public boolean isRestoring() {
+    return purpose == Purpose.RESTORING;
   }
 
   /** The hand-over of a hand-built cluster, if one has yet to be finished. */

@@ -85,10 +85,10 @@ public final class Apply {
     if (planned.plan().isEmpty()) {
       return new Outcome.NothingToDo(planned);
     }
-    return approver.approves(planned) ? run(site, planned, approver) : new Outcome.Declined();
+    return approver.approves(planned) ? run(site, planned, approver, observed.isRestoring()) : new Outcome.Declined();
   }
 
-  private static Outcome run(ClusterConnection site, Planner.Result planned, Approver approver) {
+  private static Outcome run(ClusterConnection site, Planner.Result planned, Approver approver, boolean isRestoring) {
     Plan plan = planned.plan();
     Set<String> approved = new HashSet<>();
     int steps = 0;
@@ -101,7 +101,8 @@ public final class Apply {
             ? new Outcome.Stopped(report)
             : new Outcome.Failed(report);
       }
-      Planner.Result after = Planner.plan(site.survey(), planned.selection());
+      Context surveyed = site.survey();
+Planner.Result after = Planner.plan(isRestoring ? surveyed.restoring() : surveyed, planned.selection());
       if (!after.isRefused() && after.plan().isEmpty()) {
         return new Outcome.Applied(steps, after);
       }

@@ -37,7 +37,7 @@ record ComposePlanner(ComposeApp layer, NodeName node, Context context) {
   }
 
   private Optional<DeclaredVersion> declared() {
-    return DeclaredVersion.of(layer, context.cluster());
+    return DeclaredVersion.of(layer, context.cluster()).filter(_ -> !context.isRestoring());
   }
 
   private List<String> changes() {
@@ -120,7 +120,8 @@ record ComposePlanner(ComposeApp layer, NodeName node, Context context) {
     Step upload =
         onStorage(verb + "-files")
             .says("Upload " + Plural.of(version.project().files().size(), "file"), why)
-            .uploads(version.payload(), Command.script(files().call("receive")))
+            .needs(below(LayerCondition.GROWN))
+.uploads(version.payload(), Command.script(files().call("receive")))
             .build();
     Step images =
         onStorage(verb + "-images")
