@@ -113,7 +113,8 @@ public record ManageSnapshots(Invocation invocation, boolean isDryRun) {
       // starting the layers that the approved plan has stopped is approved with that plan
       Apply.Approver approver = new InteractiveApprover(session).after(_ -> true);
       return ApplyOutcomes.report(
-          Apply.run(session.connection(), session.survey().restoring(), possible.rest().get(), approver),
+          Apply.run(
+              session.connection(), session.survey().restoring(), possible.rest().get(), approver),
           session);
     }
     session.say("Done.");

@@ -80,9 +80,9 @@ public enum ProblemCode implements MessageCode {
   EXPORT_OPTIONS("FILE-182", MEANING, "Export options contradict each other"),
   BOOLEAN_AS_TEXT("FILE-179", MEANING, "This key does not take yes or no"),
 
-  TIMER_JOB("FILE-210", MEANING, "A timer needs either 'run' with 'every', or 'unit'"),
-  TIMER_STORAGE("FILE-211", MEANING, "A timer needs a file system that one node mounts"),
-  TIMER_ADOPTED("FILE-212", MEANING, "A timer cannot be part of a hand-over"),
+  TIMER_JOB("FILE-230", MEANING, "A timer needs either 'run' with 'every', or 'unit'"),
+  TIMER_STORAGE("FILE-231", MEANING, "A timer needs a file system that one node mounts"),
+  TIMER_ADOPTED("FILE-232", MEANING, "A timer cannot be part of a hand-over"),
   GROUP_NODES("FILE-170", MEANING, "A service's DRBD resources have different nodes"),
   GROUP_PREFER("FILE-171", MEANING, "A service's DRBD resources prefer different nodes"),
   GROUP_MEMBER_KIND("FILE-172", MEANING, "DRBD resource cannot move together with another"),

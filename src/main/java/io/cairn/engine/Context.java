@@ -37,7 +37,11 @@ public final class Context {
   private final Purpose purpose;
   private final Memoized derived = new Memoized();
 
-private enum Purpose { ORDINARY, ADOPTING, RESTORING }
+  private enum Purpose {
+    ORDINARY,
+    ADOPTING,
+    RESTORING
+  }
 
   public Context(
       Cluster cluster, Observed observed, Engines engines, Set<LayerName> allowedDestruction) {
@@ -50,7 +54,7 @@ private enum Purpose { ORDINARY, ADOPTING, RESTORING }
       Engines engines,
       Set<LayerName> allowedDestruction,
       Purpose purpose) {
- this.purpose = purpose;
+    this.purpose = purpose;
     this.cluster = cluster;
     this.observed = observed;
     this.engines = engines;
@@ -77,7 +81,9 @@ private enum Purpose { ORDINARY, ADOPTING, RESTORING }
     return new Context(cluster, observed, engines, Set.of(), Purpose.RESTORING);
   }
 
-  /** Whether applications keep their restored version: the declared one may have done the damage. */
+  /**
+   * Whether applications keep their restored version: the declared one may have done the damage.
+   */
   public boolean isRestoring() {
     return purpose == Purpose.RESTORING;
   }

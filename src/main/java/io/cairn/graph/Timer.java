@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * A scheduled job that runs where the layers below it are active. It has a file system below it,
- * and none that is shared (FILE-211).
+ * and none that is shared (FILE-231).
  *
  * @param every empty only for a {@link Packaged} job that keeps its own schedule
  */

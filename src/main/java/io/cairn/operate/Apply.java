@@ -85,10 +85,13 @@ public final class Apply {
     if (planned.plan().isEmpty()) {
       return new Outcome.NothingToDo(planned);
     }
-    return approver.approves(planned) ? run(site, planned, approver, observed.isRestoring()) : new Outcome.Declined();
+    return approver.approves(planned)
+        ? run(site, planned, approver, observed.isRestoring())
+        : new Outcome.Declined();
   }
 
-  private static Outcome run(ClusterConnection site, Planner.Result planned, Approver approver, boolean isRestoring) {
+  private static Outcome run(
+      ClusterConnection site, Planner.Result planned, Approver approver, boolean isRestoring) {
     Plan plan = planned.plan();
     Set<String> approved = new HashSet<>();
     int steps = 0;
@@ -102,7 +105,8 @@ public final class Apply {
             : new Outcome.Failed(report);
       }
       Context surveyed = site.survey();
-Planner.Result after = Planner.plan(isRestoring ? surveyed.restoring() : surveyed, planned.selection());
+      Planner.Result after =
+          Planner.plan(isRestoring ? surveyed.restoring() : surveyed, planned.selection());
       if (!after.isRefused() && after.plan().isEmpty()) {
         return new Outcome.Applied(steps, after);
       }

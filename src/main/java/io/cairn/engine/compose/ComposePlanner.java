@@ -121,7 +121,7 @@ record ComposePlanner(ComposeApp layer, NodeName node, Context context) {
         onStorage(verb + "-files")
             .says("Upload " + Plural.of(version.project().files().size(), "file"), why)
             .needs(below(LayerCondition.GROWN))
-.uploads(version.payload(), Command.script(files().call("receive")))
+            .uploads(version.payload(), Command.script(files().call("receive")))
             .build();
     Step images =
         onStorage(verb + "-images")

@@ -74,7 +74,13 @@ record ComposeStates(ComposeApp layer, NodeName node, Context context) {
   Optional<Finding> finding() {
     return context
         .facts(node)
-        .flatMap(facts -> distribution(facts).or(() -> missingFile(ComposeFacts.of(layer, facts)).filter(_ -> !context.isRestoring())));
+        .flatMap(
+            facts ->
+                distribution(facts)
+                    .or(
+                        () ->
+                            missingFile(ComposeFacts.of(layer, facts))
+                                .filter(_ -> !context.isRestoring())));
   }
 
   Optional<Finding> startObstacle() {

@@ -8,6 +8,7 @@ name=@name@ unit=@unit@ mount=@mount@ root=@root@ address=@address@ patience=@pa
 isolation=(@isolation@)
 above=(@above@)
 run=/run/cairn/compose/$name${CAIRN_RESTORED_COPY:+_trial}
+project=${name,,} project=${project//./_}
 fail() { printf '%s\n' "$*" >&2; exit 1; }
 progress() { (printf '%s\n' "$*" >&3) 2> /dev/null || :; }
 docker() { command docker --host "unix://$run/docker.sock" "$@"; }
@@ -15,7 +16,7 @@ setting() { [ ! -e "$1/settings" ] || sed -n "s/^$2 //p" -- "$1/settings"; } # V
 
 # Variables come from the version's .env alone. With a fixed project name, the volumes keep their names.
 compose_in() { # DIRECTORY VERSION ARGUMENT...
-  local options=(--project-name "${name,,}" --project-directory "$1" --file "$2/files/$(setting "$2" file)") variables=$2/files/.env
+  local options=(--project-name "$project" --project-directory "$1" --file "$2/files/$(setting "$2" file)") variables=$2/files/.env
   [ ! -e "$2/override.json" ] || options+=(--file "$2/override.json")
   [ -e "$variables" ] || variables=/dev/null
   env --ignore-environment PATH="$PATH" HOME=/root PWD="$1" DOCKER_HOST="unix://$run/docker.sock" \
@@ -33,7 +34,7 @@ containers() {
   local all=("$root"/docker/containers/*) label='index .Config.Labels "com.docker.compose.'
   timeout 10 docker --host "unix://$run/docker.sock" container inspect --format "{{${label}project\"}}:{{${label}oneoff\"}} {{${label}service\"}} \
 {{.State.Status}} {{.State.ExitCode}} {{.RestartCount}} {{with index .State \"Health\"}}{{.Status}}{{end}}" "${all[@]##*/}" 2> /dev/null |
-    sed -n "s/^${name,,}:False //p" || :
+    sed -n "s/^$project:False //p" || :
 }
 
 # Exit status 75: a container's own health check is still starting, or an update waits for a job.

@@ -1,5 +1,5 @@
 ## The part of compose.sh that installs versions. A version is a directory with the project's files and the IDs of its images.
-## Inputs: mount name root run unit
+## Inputs: mount name project root run unit
 # shellcheck shell=bash disable=SC2317,SC2329
 
 incoming=$root/versions/incoming
@@ -129,7 +129,7 @@ prune_images() {
     grep --quiet --no-messages " $id\$" "$root/current/images" || docker rmi --force -- "$id" > /dev/null 2>&1 || :
   done
 }
-query() { jq --raw-output --arg project "${name,,}" --arg mount "$mount" "${@:2}" @queries@"$1" "$incoming/config.json"; }
+query() { jq --raw-output --arg project "$project" --arg mount "$mount" "${@:2}" @queries@"$1" "$incoming/config.json"; }
 
 # Makes the received files a version, while the former one keeps running.
 prepare() { # SETTINGS READY

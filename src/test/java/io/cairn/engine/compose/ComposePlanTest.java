@@ -1,10 +1,13 @@
 package io.cairn.engine.compose;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.cairn.cluster.grammar.LocalFiles;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
+import io.cairn.engine.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Command;
@@ -21,27 +24,47 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.cairn.engine.Stack;
 
 class ComposePlanTest {
   private static final String FILE = "services: { web: { image: 'web:1', ports: ['80:8080'] } }";
-  private static final Map<String, String> PROJECT = Map.of("compose.yaml", FILE, ".env", "PASSWORD=swordfish\n");
-  private static final Map<String, String> CHANGED = Map.of("compose.yaml", FILE.replace(":1", ":2").replace("'80", "'81"), ".env", "PASSWORD=marlin\n");
+  private static final Map<String, String> PROJECT =
+      Map.of("compose.yaml", FILE, ".env", "PASSWORD=swordfish\n");
+  private static final Map<String, String> CHANGED =
+      Map.of(
+          "compose.yaml",
+          FILE.replace(":1", ":2").replace("'80", "'81"),
+          ".env",
+          "PASSWORD=marlin\n");
   private static final NodeName ACTIVE = new NodeName("n1");
-  private static final ComposeEngine ENGINE = new ComposeEngine((storage, _) ->
-      new UpdateSnapshot.Taken(new SnapshotName("before"), List.of(Step.layer(storage.name(), "snapshot", ACTIVE).says("Snapshot", "requested").runs(Command.exec("true")).build())));
+  private static final ComposeEngine ENGINE =
+      new ComposeEngine(
+          (storage, _) ->
+              new UpdateSnapshot.Taken(
+                  new SnapshotName("before"),
+                  List.of(
+                      Step.layer(storage.name(), "snapshot", ACTIVE)
+                          .says("Snapshot", "requested")
+                          .runs(Command.exec("true"))
+                          .build())));
 
   static Stack blank(Map<String, String> files) {
-    Stack stack = Stack.of("""
+    Stack stack =
+        Stack.of(
+                """
                 r0:   { type: drbd, over: /dev/vdb, nodes: [n1, n2], prefer: n1 }
                 data: { type: ext4, over: r0, mount: /srv/data }
                 app:  { type: compose, over: data, file: compose.yaml }
                 """,
-                path -> Optional.ofNullable(files.get(path)).<LocalFiles.Result>map(text -> new LocalFiles.Bytes(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8))))
-                    .orElse(new LocalFiles.Unreadable("there is no such file")))
-            .withDrbd(Map.of("r0", "n1")).with(new FileSystemEngine()).with(ENGINE);
+                path ->
+                    Optional.ofNullable(files.get(path))
+                        .<LocalFiles.Result>map(
+                            text ->
+                                new LocalFiles.Bytes(
+                                    ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8))))
+                        .orElse(new LocalFiles.Unreadable("there is no such file")))
+            .withDrbd(Map.of("r0", "n1"))
+            .with(new FileSystemEngine())
+            .with(ENGINE);
     List.of("n1", "n2").forEach(node -> stack.node(node).system("debian 13"));
     return stack;
   }
@@ -55,7 +78,10 @@ class ComposePlanTest {
       ComposeFiles.PACKAGES.forEach(name -> stack.node(node).installed(name, "1"));
     }
     List<String> lines = new ArrayList<>(List.of("unit active", "mounted", more));
-    DeclaredVersion.of((ComposeApp) former.layer("app"), former.context().cluster()).orElseThrow().settings().forEach(line -> lines.add("setting " + line));
+    DeclaredVersion.of((ComposeApp) former.layer("app"), former.context().cluster())
+        .orElseThrow()
+        .settings()
+        .forEach(line -> lines.add("setting " + line));
     PROJECT.forEach((path, text) -> lines.add("file " + Sha256.hex(text) + " 644 " + path));
     stack.node("n1").reply("compose:app", String.join("\n", lines));
     return stack;
@@ -67,7 +93,10 @@ class ComposePlanTest {
 
   @Test
   void theStandbyGetsOnlyThePackagesAndTheUnit() {
-    assertThat(ids(blank(PROJECT).context())).contains("app/deploy@n1").filteredOn(id -> id.endsWith("@n2")).containsExactly("docker/install@n2", "app/configure@n2");
+    assertThat(ids(blank(PROJECT).context()))
+        .contains("app/deploy@n1")
+        .filteredOn(id -> id.endsWith("@n2"))
+        .containsExactly("docker/install@n2", "app/configure@n2");
   }
 
   @Test
@@ -88,10 +117,16 @@ class ComposePlanTest {
   void anUpdateFetchesThenTakesASnapshotAndShowsNoSecret() {
     Context context = running(CHANGED, "").context();
 
-    assertThat(ids(context)).containsExactly("app/prepare-files@n1", "app/prepare-images@n1", "data/snapshot@n1", "app/update@n1");
-    assertThat(ENGINE.plan(context).toString()).contains("-image web:1", "+image web:2", "+.env (changed)", "cairn snapshot restore app before")
+    assertThat(ids(context))
+        .containsExactly(
+            "app/prepare-files@n1", "app/prepare-images@n1", "data/snapshot@n1", "app/update@n1");
+    assertThat(ENGINE.plan(context).toString())
+        .contains(
+            "-image web:1", "+image web:2", "+.env (changed)", "cairn snapshot restore app before")
         .doesNotContain("marlin", "UEFTU1dPUkQ9", Sha256.hex("PASSWORD=marlin\n"));
-    assertThat(ENGINE.ports(ACTIVE, context)).extracting(FirewallPorts::first).containsExactly(81, 80);
+    assertThat(ENGINE.ports(ACTIVE, context))
+        .extracting(FirewallPorts::first)
+        .containsExactly(81, 80);
   }
 
   @Test
@@ -103,13 +138,17 @@ class ComposePlanTest {
   void anInterruptedUpdateIsNotHealthy() {
     Context context = running(PROJECT, "unproven").context();
 
-    assertThat(ENGINE.states(context)).extracting(LayerState::health).containsExactly(Health.DEGRADED, Health.OK);
+    assertThat(ENGINE.states(context))
+        .extracting(LayerState::health)
+        .containsExactly(Health.DEGRADED, Health.OK);
     assertThat(ids(context)).containsExactly("app/restart@n1");
   }
 
   @Test
   void aCheckoutWithoutItsVariablesIsRefused() {
-    assertThat(ENGINE.check(running(Map.of("compose.yaml", FILE), "").context())).extracting(Finding::code).containsExactly("COMPOSE-02");
+    assertThat(ENGINE.check(running(Map.of("compose.yaml", FILE), "").context()))
+        .extracting(Finding::code)
+        .containsExactly("COMPOSE-02");
   }
 
   @Test
@@ -117,6 +156,8 @@ class ComposePlanTest {
     Stack stack = blank(PROJECT);
     stack.node("n2").system("debian 12");
 
-    assertThat(ENGINE.check(stack.context())).extracting(Finding::code).containsExactly("COMPOSE-01");
+    assertThat(ENGINE.check(stack.context()))
+        .extracting(Finding::code)
+        .containsExactly("COMPOSE-01");
   }
 }

@@ -1,5 +1,8 @@
 package io.cairn.engine.compose;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cairn.engine.Stack;
 import io.cairn.graph.ComposeApp;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,13 +13,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.cairn.engine.Stack;
 
 /** The parts of the installed script that need no Docker: its verdicts, and the project's files. */
 class ComposeScriptTest {
-  private static final String SETUP = """
+  private static final String SETUP =
+      """
       root=$PWD/app run=$PWD/run incoming=$PWD/app/versions/incoming
       mkdir -p "$run" "$root/project"
       sync() { :; }
@@ -39,16 +40,25 @@ class ComposeScriptTest {
 
   private String run(String commands) throws IOException, InterruptedException {
     Stack stack = ComposePlanTest.blank(Map.of());
-    String script = new ComposeFiles((ComposeApp) stack.layer("app"), stack.context().cluster()).script().text();
-    Process bash = new ProcessBuilder("bash", "-c", script + SETUP + commands, "script", "setting", "none", "none")
-            .directory(directory.toFile()).redirectErrorStream(true).start();
+    String script =
+        new ComposeFiles((ComposeApp) stack.layer("app"), stack.context().cluster())
+            .script()
+            .text();
+    Process bash =
+        new ProcessBuilder(
+                "bash", "-c", script + SETUP + commands, "script", "setting", "none", "none")
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .start();
     String output = new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     return output + "exit " + bash.waitFor();
   }
 
   @Test
   void anUpdateAndItsRollbackLeaveTheApplicationsChangesAlone() throws Exception {
-    assertThat(run("""
+    assertThat(
+            run(
+                """
                 offer 'my conf=1' db=seed wal=stale pid=stale old=1; make_current
                 echo live > db; rm wal pid; chmod 600 'my conf'
                 offer 'my conf=2' db=seed wal=stale new=1; show
@@ -56,7 +66,8 @@ class ComposeScriptTest {
                 offer 'my conf=2' new=1; make_current; place_files "$root/current"; show
                 stat -c %a 'my conf'
                 """))
-        .isEqualTo("""
+        .isEqualTo(
+            """
             db:live my conf:2 new:1 old:1
             db:live my conf:1 old:1
             db:live my conf:2 new:1 old:1
@@ -67,7 +78,9 @@ class ComposeScriptTest {
   @ParameterizedTest
   @ValueSource(strings = {"echo live > db", "rm db", "mv db ../outside; ln -s ../outside db"})
   void aFileThatChangedOnBothSidesIsRefused(String change) throws Exception {
-    assertThat(run("offer db=seed; make_current; " + change + "; offer db=other")).contains("db has changed on the node").endsWith("exit 1");
+    assertThat(run("offer db=seed; make_current; " + change + "; offer db=other"))
+        .contains("db has changed on the node")
+        .endsWith("exit 1");
   }
 
   @ParameterizedTest
@@ -84,12 +97,15 @@ class ComposeScriptTest {
     "other running 0 0, init exited 0 0, no container for web"
   })
   void judgesTheContainers(String web, String init, String verdict) throws Exception {
-    assertThat(run("""
+    assertThat(
+            run(
+                """
                 mkdir "$run/version"; cd "$run/version"
                 printf 'web 1 server\\ninit 1 server\\n' > services; echo job init > settings
                 is_looping 0 || :
                 { echo %s; echo %s; } | judge_containers
-                """.formatted(web, init)))
+                """
+                    .formatted(web, init)))
         .contains(verdict);
   }
 }
