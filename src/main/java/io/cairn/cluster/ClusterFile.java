@@ -8,6 +8,7 @@ import io.cairn.cluster.grammar.FromResolver;
 import io.cairn.cluster.grammar.GraphBuilder;
 import io.cairn.cluster.grammar.LocalFiles;
 import io.cairn.cluster.grammar.ShortForm;
+import io.cairn.cluster.validate.ComposePortChecks;
 import io.cairn.cluster.validate.Validator;
 import io.cairn.cluster.yaml.FileText;
 import io.cairn.cluster.yaml.Positions;
@@ -93,18 +94,24 @@ public record ClusterFile(
         expanded.map(new FromResolver(local, problems)::in).map(read -> Draft.of(read, made));
     Map<String, ComposeFile> compose =
         draft.map(read -> ComposeReader.all(read, local, problems)).orElse(Map.of());
-    draft.ifPresent(read -> Validator.run(read, problems));
+    draft.ifPresent(read -> Validator.run(read, compose, problems));
     if (draft.isEmpty() || problems.haveErrors()) {
+      return new ParseResult.Rejected(problems.all());
+    }
+    Cluster cluster =
+        new GraphBuilder(draft.get())
+            .build(
+                compose.entrySet().stream()
+                    .collect(
+                        Collectors.toMap(Map.Entry::getKey, each -> each.getValue().project())))
+            .withNodes(node -> withNics(fenced(node, made), made));
+    new ComposePortChecks(draft.get(), cluster, problems).run(compose);
+    if (problems.haveErrors()) {
       return new ParseResult.Rejected(problems.all());
     }
     return new ParseResult.Parsed(
         new ClusterFile(
-            new GraphBuilder(draft.get())
-                .build(
-                    compose.entrySet().stream()
-                        .collect(
-                            Collectors.toMap(Map.Entry::getKey, each -> each.getValue().project())))
-                .withNodes(node -> withNics(fenced(node, made), made)),
+            cluster,
             Positions.of(draft.get().file(), problems),
             new ReadValues(form.orElseThrow(), expanded.orElseThrow()),
             problems.all()));

@@ -335,7 +335,11 @@ public final class Cluster {
 
   /** The floating IP by which clients reach the service. */
   public Optional<IpAddress> floatingIp(Layer.Top service) {
-    return downFrom(service).stream()
+    List<Layer> below = downFrom(service);
+    // a Compose application answers on one address only, so each layer's own comes first
+    List<Layer> own =
+        below.stream().anyMatch(ComposeApp.class::isInstance) ? lowerLayers(service) : List.of();
+    return Stream.concat(own.stream(), below.stream())
         .flatMap(
             layer ->
                 layer instanceof Layer.Address ip

@@ -3,6 +3,7 @@ package io.cairn.graph;
 import io.cairn.graph.name.LayerName;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An application from a Compose file. The first file system below holds its images and volumes.
@@ -28,6 +29,20 @@ public record ComposeApp(
   @Override
   public String unit() {
     return "cairn-compose-" + name + ".service";
+  }
+
+  /** The ports that are published for clients; none if the project is unknown. */
+  public Stream<ComposeProject.Published> clientPorts() {
+    return project.stream()
+        .flatMap(known -> known.ports().stream())
+        .filter(port -> !port.isLoopback());
+  }
+
+  @Override
+  public Optional<Integer> port() {
+    return Application.super
+        .port()
+        .filter(port -> project.isEmpty() || clientPorts().anyMatch(each -> each.hasTcp(port)));
   }
 
   @Override

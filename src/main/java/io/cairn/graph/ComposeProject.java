@@ -29,5 +29,9 @@ public record ComposeProject(List<Member> files, List<String> images, List<Publi
   }
 
   /** A published port or range of ports; on the node's loopback address, or for the clients. */
-  public record Published(int first, int last, boolean isUdp, boolean isLoopback) {}
+  public record Published(int first, int last, boolean isUdp, boolean isLoopback) {
+    public boolean hasTcp(int port) {
+      return !isUdp && first <= port && port <= last;
+    }
+  }
 }

@@ -26,8 +26,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 public class CasesTest {
   private static final Path CASES = Path.of("src/test/resources/cases/cluster");
 
-  /** Seen only in texts that are too large or too odd for a folder: {@link ClusterFileTest}. */
-  private static final Set<ProblemCode> WITHOUT_CASE = Set.of(ProblemCode.TOO_LARGE);
+  /**
+   * Seen only in texts that are too large or too odd for a folder: {@link ClusterFileTest}, {@code
+   * ComposeProjectTest}.
+   */
+  private static final Set<ProblemCode> WITHOUT_CASE =
+      Set.of(ProblemCode.TOO_LARGE, ProblemCode.COMPOSE_TOO_LARGE);
 
   public static List<Path> cases() throws IOException {
     try (Stream<Path> folders = Files.list(CASES)) {

@@ -62,14 +62,26 @@ public record NeighborFiles(Path clusterFile) implements LocalFiles {
     }
   }
 
-  private static Entry entry(Path real) throws IOException {
+  private Entry entry(Path real) throws IOException {
     if (!Files.isDirectory(real)) {
       return Files.isRegularFile(real) ? new RegularFile(Files.isExecutable(real)) : new Special();
     }
+    boolean isOwn = Files.isSameFile(real, clusterFile.resolveSibling("."));
     try (Stream<Path> all = Files.list(real)) {
       return new Directory(
-          all.limit(MOST_NAMES).map(each -> String.valueOf(each.getFileName())).sorted().toList());
+          all.limit(MOST_NAMES)
+              .map(each -> String.valueOf(each.getFileName()))
+              .filter(name -> !(isOwn && isOfCairn(name)))
+              .sorted()
+              .toList());
     }
+  }
+
+  /**
+   * The cluster file, its copies and its journal: in a build context, each run would be an update.
+   */
+  private boolean isOfCairn(String name) {
+    return (name + ".").startsWith(clusterFile.getFileName() + ".");
   }
 
   private Path resolve(String name) {

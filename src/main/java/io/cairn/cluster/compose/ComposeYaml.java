@@ -5,6 +5,7 @@ import io.cairn.cluster.compose.Element.Scalar;
 import io.cairn.cluster.compose.Element.Sequence;
 import io.cairn.cluster.yaml.AliasExpansion;
 import io.cairn.cluster.yaml.FileText;
+import io.cairn.cluster.yaml.Whitespace;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -51,6 +52,11 @@ final class ComposeYaml {
     try {
       return new ComposeYaml(text, variables).document();
     } catch (MarkedYamlEngineException e) {
+      // the scanner refuses tabs between words, which Compose accepts
+      String spaced = Whitespace.plain(text);
+      if (!spaced.equals(text)) {
+        return parse(spaced, variables);
+      }
       throw ReadFailure.invalid(
           e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1), "invalid YAML");
     } catch (YamlEngineException | IllegalArgumentException _) {

@@ -27,8 +27,6 @@ final class DotEnv {
     while (parser.at < text.length()) {
       parser.statement();
     }
-    // here, such a name may be the part of a password after a $
-    parser.variables.unset().clear();
     return parser.variables;
   }
 

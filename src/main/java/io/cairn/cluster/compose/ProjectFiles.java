@@ -20,9 +20,6 @@ final class ProjectFiles {
   private static final int LARGEST = 4 << 20;
   private static final Pattern UNUSABLE = Pattern.compile("[\\p{Cc}\\\\]");
 
-  /** Git's and Cairn's own state, which changes without a change to the application. */
-  private static final Set<String> SKIPPED = Set.of(".git", ".cairn");
-
   private final LocalFiles local;
   private final String directory;
   private final Map<String, ComposeProject.Member> members = new TreeMap<>();
@@ -70,7 +67,7 @@ final class ProjectFiles {
         throw tooLarge(place, MOST + " files");
       }
       names.stream()
-          .filter(name -> !SKIPPED.contains(name))
+          .filter(name -> !name.equals(".git"))
           .forEach(name -> add(path.isEmpty() ? name : path + "/" + name, place));
     }
   }

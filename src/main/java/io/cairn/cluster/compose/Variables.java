@@ -62,7 +62,10 @@ final class Variables {
         value = braced(text.substring(at, end), place, depth);
         at = end + 1;
       } else {
-        value = reference.group().equals("$$") ? "$" : plain(reference.group().substring(1));
+        value =
+            reference.group().equals("$$")
+                ? "$"
+                : plain(reference.group().substring(1), "the $NAME in " + place);
       }
       substituted += value.length();
       if (substituted > FileText.LARGEST) {
@@ -88,9 +91,10 @@ final class Variables {
     return last;
   }
 
-  private String plain(String name) {
+  /** A name without braces is not shown: it may be the rest of a password with a $. */
+  private String plain(String name, String shown) {
     if (get(name).isEmpty()) {
-      unset.add(name);
+      unset.add(shown);
     }
     return get(name).orElse("");
   }
@@ -102,7 +106,7 @@ final class Variables {
     }
     String name = form.group(1);
     if (form.group(3) == null) {
-      return plain(name);
+      return plain(name, name);
     }
     Optional<String> value = get(name).filter(text -> form.group(2).isEmpty() || !text.isEmpty());
     if (value.isEmpty() && form.group(3).equals("?")) {

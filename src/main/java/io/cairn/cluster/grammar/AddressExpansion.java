@@ -37,7 +37,7 @@ record AddressExpansion(Draft draft, DraftStack stack, Problems problems) {
       return new KeyExpansion.Failed(List.of(implied));
     }
     SourceSpan at = workload.spot(ShortFormGrammar.ADDRESS);
-    Optional<String> storage = movingStorage(name);
+    Optional<String> storage = movingStorage(name).or(() -> composeStorage(name));
     Fields address =
         ImpliedKeys.of("vip", at)
             .with("over", storage.orElse(name))
@@ -59,14 +59,19 @@ record AddressExpansion(Draft draft, DraftStack stack, Problems problems) {
   private Optional<String> movingStorage(String name) {
     return Optional.ofNullable(stack.replicas().get(name))
         .filter(resource -> !DrbdGrammar.isShared(draft.layer(resource)))
-        .map(
-            resource ->
-                DraftStack.lower(draft, name).stream()
-                    .filter(
-                        lower ->
-                            Draft.type(draft.layer(lower)).offers() == ProvidedKind.FILE_SYSTEM)
-                    .findFirst()
-                    .orElse(resource));
+        .map(resource -> fileSystem(name).orElse(resource));
+  }
+
+  /** A Compose application binds its ports to the address, which must therefore start first. */
+  private Optional<String> composeStorage(String name) {
+    return fileSystem(name)
+        .filter(_ -> Draft.type(draft.layer(name)).equals(ComposeGrammar.COMPOSE));
+  }
+
+  private Optional<String> fileSystem(String name) {
+    return DraftStack.lower(draft, name).stream()
+        .filter(lower -> Draft.type(draft.layer(lower)).offers() == ProvidedKind.FILE_SYSTEM)
+        .findFirst();
   }
 
   private Optional<String> network(Word address) {

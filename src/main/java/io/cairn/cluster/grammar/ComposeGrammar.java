@@ -58,7 +58,7 @@ public final class ComposeGrammar {
               List.of(
                   "Copies the Compose file, `.env`, and the files that it refers to: `env_file`, configs, secrets, build contexts, and the sources of relative bind mounts that exist on the workstation.",
                   "Keeps images, named volumes and relative bind mounts on the file system. `check` names each mount outside it.",
-                  "Forwards the published ports from the floating IP; a port on 127.0.0.1 answers only on the node.",
+                  "Forwards the published ports from the floating IP; a port on 127.0.0.1 answers only on the node. With a `provider`, the security group admits only those in `ready` and `firewall`.",
                   "Leaves the application as it is if a file cannot be read, so that a failover works from any workstation."),
               List.of(
                   "Several Compose files: `include`, `extends` with `file`, an override file.",

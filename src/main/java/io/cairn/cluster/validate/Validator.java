@@ -1,8 +1,10 @@
 package io.cairn.cluster.validate;
 
+import io.cairn.cluster.compose.ComposeFile;
 import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.DraftStack;
 import io.cairn.cluster.yaml.Problems;
+import java.util.Map;
 
 /** The entry point of all checks that involve several values. */
 public final class Validator {
@@ -12,7 +14,7 @@ public final class Validator {
    * Reports every error in the draft, except those that follow from another one. Warnings about the
    * whole cluster are given only for a file without errors.
    */
-  public static void run(Draft draft, Problems problems) {
+  public static void run(Draft draft, Map<String, ComposeFile> compose, Problems problems) {
     DraftStack stack = DraftStack.of(draft);
     new NameChecks(draft, problems).run();
     new InstanceChecks(draft, problems).run();
@@ -35,6 +37,7 @@ public final class Validator {
     new ContainerChecks(draft, stack, problems).run();
     new ServiceChecks(draft, stack, problems).run();
     new ResourceGroupChecks(draft, stack, problems).run();
+    new ComposeChecks(draft, compose, problems).run();
     new ExportChecks(draft, stack, problems).run();
     new ServiceFileChecks(draft, problems).run();
     new ReadyChecks(draft, problems).run();

@@ -8,11 +8,15 @@ import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ExamplesTest;
 import io.cairn.cluster.grammar.LayerGrammar;
 import io.cairn.cluster.grammar.LayerType;
+import io.cairn.cluster.grammar.LocalFiles;
+import io.cairn.cluster.yaml.FileText;
 import io.cairn.cluster.yaml.Problem;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -69,7 +73,17 @@ class PagesTest {
   }
 
   private static List<String> rendered(String yaml) {
-    return CasesTest.problems(ClusterFile.parse("page.yaml", yaml)).stream()
+    LocalFiles local =
+        path ->
+            path.equals("wiki/compose.yaml")
+                ? new LocalFiles.Bytes(
+                    StandardCharsets.UTF_8.encode(
+                        "services: { web: { image: wiki, ports: ['80:80'] } }"))
+                : LocalFiles.NONE.read(path);
+    return CasesTest.problems(
+            ClusterFile.parse(
+                "page.yaml", new FileText(yaml, StandardCharsets.UTF_8), Map.of(), local))
+        .stream()
         .filter(problem -> !ExamplesTest.OF_A_SITE.contains(problem.code()))
         .map(Problem::render)
         .toList();

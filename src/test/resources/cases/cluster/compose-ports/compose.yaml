@@ -1,0 +1,4 @@
+services:
+  web:
+    image: wiki
+    ports: ["8080:80"]

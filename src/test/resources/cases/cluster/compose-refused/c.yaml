@@ -1,0 +1,4 @@
+services:
+  web:
+    image: wiki
+    extends: { file: b.yaml, service: web }

@@ -1,0 +1,4 @@
+services:
+  web:
+    image: wiki
+    ports: ["80000:80"]

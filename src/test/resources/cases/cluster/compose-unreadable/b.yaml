@@ -1,0 +1,4 @@
+services:
+  web:
+    image: wiki
+    env_file: db.env

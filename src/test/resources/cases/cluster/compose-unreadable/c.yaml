@@ -1,0 +1,4 @@
+services:
+  web:
+    image: wiki
+    environment: ["PASSWORD=${PASSWORD}"]
