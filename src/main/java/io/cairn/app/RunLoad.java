@@ -6,6 +6,7 @@ import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.engine.Context;
+import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
@@ -74,7 +75,7 @@ public record RunLoad(
     return switch (on) {
       case Layer.FileSystem files -> new Load.Files(files.mount());
       case Layer.GlusterMount files -> new Load.Files(files.mount());
-      case Layer.Service _, Layer.Address _ ->
+      case Application _, Layer.Address _ ->
           new Load.Pages(
               url.or(() -> page(on, context))
                   .orElseThrow(
@@ -99,14 +100,11 @@ public record RunLoad(
     Cluster all = context.cluster();
     Optional<Integer> port =
         all.upFrom(on).stream()
-            .filter(Layer.Service.class::isInstance)
-            .flatMap(service -> ((Layer.Service) service).port().stream())
+            .filter(Application.class::isInstance)
+            .flatMap(service -> ((Application) service).port().stream())
             .findFirst();
     Optional<IpAddress> address =
-        all.downFrom(on).stream()
-            .filter(Layer.Address.class::isInstance)
-            .map(below -> ((Layer.Address) below).address().address())
-            .findFirst()
+        all.floatingIp((Layer.Top) on)
             .or(
                 () ->
                     context.activeOn(on).stream()

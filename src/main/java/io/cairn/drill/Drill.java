@@ -2,6 +2,7 @@ package io.cairn.drill;
 
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
+import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
@@ -245,7 +246,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
                 switch (layer) {
                   case Layer.Guest _ -> true;
                   // otherwise the service's own unit decides about restarts
-                  case Layer.Service _ -> isAutomatic();
+                  case Application _ -> isAutomatic();
                   case Layer.Existing _,
                       Layer.Partition _,
                       Layer.Raid _,
@@ -305,10 +306,10 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
   }
 
   /** The services that declare {@code ready}. */
-  List<Layer.Service> monitored() {
+  List<Application> monitored() {
     return over()
-        .filter(Layer.Service.class::isInstance)
-        .map(Layer.Service.class::cast)
+        .filter(Application.class::isInstance)
+        .map(Application.class::cast)
         .filter(service -> service.ready().isPresent())
         .toList();
   }

@@ -5,6 +5,7 @@ import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.MemberUnits;
+import io.cairn.graph.Application;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.node.Network;
@@ -160,7 +161,7 @@ record FaultInjection(Drill drill) {
   }
 
   private List<String> monitoredUnits() {
-    return drill.monitored().stream().map(Layer.Service::unit).toList();
+    return drill.monitored().stream().map(Application::unit).toList();
   }
 
   private Stream<String> peers() {

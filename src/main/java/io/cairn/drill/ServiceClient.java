@@ -2,6 +2,7 @@ package io.cairn.drill;
 
 import io.cairn.engine.readiness.ReadinessProbe;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.ComposeApp;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -25,7 +26,9 @@ public record ServiceClient(LayerName service, IpAddress address, NodeName from,
 
   /** Empty for a service without a floating IP, or whose {@code ready} is a command. */
   static Optional<ServiceClient> of(Layer layer, NodeName from, Cluster cluster) {
-    if (!(layer instanceof Layer.Service || layer instanceof Layer.Export)) {
+    if (!(layer instanceof Layer.Service
+        || (layer instanceof ComposeApp app && app.port().isPresent())
+        || layer instanceof Layer.Export)) {
       return Optional.empty();
     }
     Layer.Top service = (Layer.Top) layer;

@@ -9,6 +9,7 @@ import io.cairn.engine.pacemaker.MaintenanceMode;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
 public record LayerControl(Context context, Layer layer) {
   /** Exports share their units, and storage has no process to stop. */
   public static boolean supports(Layer layer) {
-    return layer instanceof Layer.Service || layer instanceof Layer.Guest;
+    return layer instanceof Application || layer instanceof Layer.Guest;
   }
 
   private Cluster cluster() {

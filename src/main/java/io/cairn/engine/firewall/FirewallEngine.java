@@ -11,6 +11,8 @@ import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.ComposeApp;
+import io.cairn.graph.ComposeProject;
 import io.cairn.graph.Firewall;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Readiness;
@@ -101,14 +103,24 @@ public final class FirewallEngine implements Engine {
             cluster.nodes().values().stream()
                 .filter(node -> node.addresses().isEmpty())
                 .map(FirewallEngine::unknown),
-            services.stream()
-                .flatMap(service -> service.port().stream())
+            cluster.layers().values().stream()
+                .flatMap(FirewallEngine::clientPorts)
                 .filter(firewall::isOnlyInRestrictedRanges)
                 .map(FirewallEngine::staysOpen),
             services.stream()
                 .filter(service -> firewall.open().isEmpty() && hasUnknownPort(service, cluster))
                 .map(FirewallEngine::staysClosed))
         .flatMap(findings -> findings);
+  }
+
+  /** The single TCP ports that are opened without a rule in the file. */
+  private static Stream<Integer> clientPorts(Layer layer) {
+    if (layer instanceof ComposeApp app) {
+      return app.clientPorts()
+          .filter(port -> !port.isUdp() && port.first() == port.last())
+          .map(ComposeProject.Published::first);
+    }
+    return layer instanceof Layer.Service service ? service.port().stream() : Stream.empty();
   }
 
   /** A floating IP shows that the service has clients on other machines. */

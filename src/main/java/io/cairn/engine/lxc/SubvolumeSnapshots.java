@@ -4,6 +4,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.snapshot.Snapshot;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.Application;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
@@ -76,7 +77,7 @@ public final class SubvolumeSnapshots {
         context.cluster().upFrom(layer).stream()
             .filter(
                 above ->
-                    above instanceof Layer.Service
+                    above instanceof Application
                         || above instanceof Layer.Export
                         || above instanceof Layer.Machine
                         || above instanceof Layer.GlusterVolume)

@@ -1,6 +1,7 @@
 package io.cairn.provider.openstack;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.FirewallPorts.Transport;
@@ -209,7 +210,7 @@ record SecurityGroupRules(Cluster cluster, CloudFacts facts) {
   private SequencedSet<Integer> ports() {
     SequencedSet<Integer> ports = new LinkedHashSet<>(List.of(SSH));
     for (Layer layer : cluster.layers().values()) {
-      if (layer instanceof Layer.Service service) {
+      if (layer instanceof Application service) {
         service.port().ifPresent(ports::add);
       } else if (layer instanceof Layer.Address address) {
         ports.addAll(address.balance());

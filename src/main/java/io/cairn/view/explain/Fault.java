@@ -1,5 +1,6 @@
 package io.cairn.view.explain;
 
+import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Neighbors;
@@ -143,7 +144,7 @@ public sealed interface Fault {
       return switch (layer) {
         case Layer.Address address -> carries(address.network());
         case Layer.Guest guest -> guest.nics().stream().anyMatch(one -> carries(one.network()));
-        case Layer.Service service ->
+        case Application service ->
             cluster.floatingIp(service).isEmpty()
                 && Neighbors.in(cluster).consumers(service).stream()
                     .noneMatch(Layer.Address.class::isInstance)

@@ -4,6 +4,7 @@ import io.cairn.engine.Engines;
 import io.cairn.engine.LayerGuide.Use;
 import io.cairn.engine.Workload;
 import io.cairn.engine.systemd.Units;
+import io.cairn.graph.Application;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
@@ -40,7 +41,7 @@ record LayerCommands(Layer layer, Cluster cluster, Engines engines) {
             "cairn destroy " + name + " --destroy " + name,
             layer.isExisting()
                 ? "removes Cairn's layers over it, and leaves " + name + " unchanged"
-                : layer instanceof Layer.Service
+                : layer instanceof Application
                         || layer instanceof Layer.Export
                         || layer instanceof Layer.Address
                         || layer instanceof Timer
