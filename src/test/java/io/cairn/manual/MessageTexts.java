@@ -22,13 +22,17 @@ final class MessageTexts {
       Comparator.comparing(MessageHelp::group)
           .thenComparingInt(help -> Integer.parseInt(help.code().replaceFirst(".*-", "")));
 
-  /** For the code without a case, and for those whose whole text is composed at run time. */
+  /** For the codes without a case, and for those whose whole text is composed at run time. */
   private static final Map<String, String> WRITTEN =
       Map.of(
           "FILE-01",
           """
           Error. A cluster file is at most 4 MiB, and its aliases may expand to at most a million values.
           Fix: Check that -f names the cluster file. Use fewer nested aliases.""",
+          "FILE-214",
+          """
+          Error. Cairn copies at most 500 files and 4 MiB with a Compose file. More is probably data from a local run.
+          Fix: Move the data out of the directory. For a large build context, publish an image.""",
           "DRBD-38",
           """
           Error. A stacked resource needs space for its metadata at the end of the device, and Cairn cannot free that space. Nothing was changed.

@@ -49,6 +49,7 @@ final class MessagesPage {
           Map.entry("NODE", "nodes"),
           Map.entry("RAID", "RAID arrays"),
           Map.entry("SERVICE", "services"),
+          Map.entry("COMPOSE", "Compose applications"),
           Map.entry("EXPORT", "NFS, SMB and iSCSI exports"),
           Map.entry("SNAP", "scheduled snapshots"),
           Map.entry("STATE", "stopped and paused layers"));

@@ -19,7 +19,7 @@ record Unsupported(Element root, Consumer<Remark> remarks) {
         ProblemCode.COMPOSE_UNSUPPORTED,
         seen,
         "Cairn reads a single Compose file.",
-        "merge them, and name the result in 'file':\ndocker compose config --no-interpolate --no-path-resolution > merged.yaml");
+        "move those settings into the services of this file");
   }
 
   void service(Element service) {
