@@ -6,6 +6,7 @@ import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Application;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Timer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
 import java.util.List;
@@ -78,6 +79,7 @@ public final class SubvolumeSnapshots {
             .filter(
                 above ->
                     above instanceof Application
+                        || above instanceof Timer
                         || above instanceof Layer.Export
                         || above instanceof Layer.Machine
                         || above instanceof Layer.GlusterVolume)

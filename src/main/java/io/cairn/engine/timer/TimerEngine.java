@@ -104,16 +104,14 @@ public final class TimerEngine implements Activatable {
         .build();
   }
 
-  /** None: systemd starts the timer with the layers below, so it cannot fail a move. */
   @Override
   public List<Step> start(Layer layer, NodeName node, Context context) {
-    return List.of();
+    return List.of(new TimerPlanner((Timer) layer, node, context).resume());
   }
 
-  /** None: systemd stops the timer and its job before the layers below. */
   @Override
   public List<Step> stop(Layer layer, NodeName node, Context context) {
-    return List.of();
+    return List.of(new TimerPlanner((Timer) layer, node, context).stop());
   }
 
   @Override

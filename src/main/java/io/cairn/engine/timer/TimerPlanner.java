@@ -111,22 +111,53 @@ record TimerPlanner(Timer layer, NodeName node, Context context) {
         .toList();
   }
 
+  /** The start after a move or a restore, which a timer must not fail. */
+  Step resume() {
+    return starting()
+        .runs(
+            Command.script(
+                "systemctl --job-mode=fail start -- " + Shell.quote(layer.unit()) + " || true"))
+        .build();
+  }
+
+  /** A restore in place leaves the file system mounted, so systemd would not stop the job. */
+  Step stop() {
+    return Step.layer(layer.name(), "stop", node)
+        .says("Stop " + layer.unit() + " and its job", "the layers below are about to change")
+        .mark(PlanSymbol.CHANGE)
+        .runs(
+            Command.script(
+                "systemctl stop -- "
+                    + Shell.join(List.of(layer.unit(), layer.jobUnit()))
+                    + " || [ $? = 5 ]"))
+        .needs(
+            context.cluster().lowerLayers(layer).stream()
+                .map(lower -> Condition.held(lower.name(), node))
+                .toList())
+        .provides(Condition.stopped(layer.name(), node))
+        .build();
+  }
+
   private Step start() {
-    return Step.layer(layer.name(), "start", node)
-        .says("Start " + layer.unit(), "its layers are active on this node")
-        .runs(Command.exec("systemctl", "start", "--", layer.unit()))
+    return starting()
+        .runs(Command.exec("systemctl", "--job-mode=fail", "start", "--", layer.unit()))
         .check(
             Guard.that(
                 layer.unit() + " is active",
                 "systemctl is-active --quiet -- " + Shell.quote(layer.unit())))
+        .build();
+  }
+
+  private Step.Builder starting() {
+    return Step.layer(layer.name(), "start", node)
+        .says("Start " + layer.unit(), "its layers are active on this node")
         .needs(lowerReady())
         .needs(Condition.ready(layer.name(), node))
         .needs(
             context.cluster().lowerLayers(layer).stream()
                 .map(lower -> Condition.active(lower.name(), node))
                 .toList())
-        .provides(Condition.active(layer.name(), node))
-        .build();
+        .provides(Condition.active(layer.name(), node));
   }
 
   /** The script on the node knows the units, also when the file no longer does. */

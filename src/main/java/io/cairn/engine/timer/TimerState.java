@@ -28,7 +28,8 @@ record TimerState(Timer layer, NodeName node, Context context) {
 
   private LayerState of(NodeFacts facts) {
     TimerFacts seen = TimerFacts.of(layer, facts);
-    if (facts.file(files().timer().path()).isMissing()) {
+    if (facts.file(files().timer().path()).isMissing()
+        || !seen.links().containsAll(files().links())) {
       return state(Health.ABSENT, Activity.ABSENT, "not set up", List.of());
     }
     if (seen.isActive()) {

@@ -34,7 +34,7 @@ containers() {
   local all=("$root"/docker/containers/*) label='index .Config.Labels "com.docker.compose.'
   timeout 10 docker --host "unix://$run/docker.sock" container inspect --format "{{${label}project\"}}:{{${label}oneoff\"}} {{${label}service\"}} \
 {{.State.Status}} {{.State.ExitCode}} {{.RestartCount}} {{with index .State \"Health\"}}{{.Status}}{{end}}" "${all[@]##*/}" 2> /dev/null |
-    sed -n "s/^$project:False //p" || :
+    sed -n "s/^$project:False //p" || [ $? != 124 ]
 }
 
 # Exit status 75: a container's own health check is still starting, or an update waits for a job.
@@ -75,7 +75,9 @@ is_looping() { # RESTARTS
 }
 check() {
   [ -e "$run/version" ] || fail 'only the Docker daemon runs: an apply was interrupted'
-  containers | judge_containers || return
+  # by the words "timed out", the resource agent knows a node that may only be short of CPU time
+  listed=$(containers) || fail 'the request to Docker timed out'
+  judge_containers <<< "${listed:-:}" || return
   sh "$run/version/ready" "$(cat "$run/docker.pid")"
 }
 await_healthy() {

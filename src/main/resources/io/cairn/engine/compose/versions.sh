@@ -184,7 +184,7 @@ prove() {
   local before
   for _ in 1 2 3; do
     await_healthy
-    before=$(containers)
+    before=$(containers) || continue
     sleep 10
     [ "$(containers)" != "$before" ] || ! check 2> /dev/null || return 0
   done

@@ -62,6 +62,8 @@ terminate() {
 
 restart() { # UNIT
   forget_checks "$1"
+  # a start would replace a stop that still waits for the layers above
+  case $1 in cairn-compose-*) systemctl restart --no-block -- "$1" ;; esac
   # shellcheck disable=SC2046
   systemctl start --no-block -- "$1" $(dead_parts "$1") "$target"
 }

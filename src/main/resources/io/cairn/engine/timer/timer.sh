@@ -25,7 +25,7 @@ refuse() {
   exit 255
 }
 
-# Whether a due time has passed since the last start on any node. A timer without calendar events is always due.
+# Whether a due time has passed since $base. A timer without calendar events is always due.
 # An event is shown as "{ OnCalendar=EVENT ; next_elapse=... }" (systemd, systemctl-show.c). The line "(in UTC)" follows
 # unless the local time is UTC (analyze-calendar.c).
 is_due() {
@@ -33,7 +33,7 @@ is_due() {
   [ -n "$events" ] || return 0
   while read -r event; do
     event=${event#*OnCalendar=}
-    times=$(systemd-analyze calendar --base-time="@$started" -- "${event%% ;*}") || refuse 'the schedule cannot be evaluated'
+    times=$(systemd-analyze calendar --base-time="@$base" -- "${event%% ;*}") || refuse 'the schedule cannot be evaluated'
     next=$(echo "$times" | awk '/Next elapse:|\(in UTC\):/ && NF > 4 { time = $4 " " $5 } END { print time }')
     [ -z "$next" ] || [ "$(date --utc --date="$next" +%s)" -gt "$now" ] || return 0
   done <<END
@@ -42,13 +42,22 @@ END
   return 1
 }
 
+# A timer that starts again may elapse at once (systemd, issue 31231), and after a restore the record would not prevent that run.
+# $TRIGGER_UNIT is unset for a start by hand (systemd.exec(5)).
+activated() {
+  [ -z "${TRIGGER_UNIT-}" ] || systemctl show --timestamp=unix --property=Persistent,ActiveEnterTimestamp -- "$timer" |
+    awk -F '=@' '/^Persistent=yes/ { catches_up = 1 } NF == 2 { time = $2 } END { if (!catches_up) print time }'
+}
+
 begin() {
   rm -f -- "$refusal"
   read_record
   now=$(date +%s)
   mountpoint --quiet -- "${record%/*}" || refuse "${record%/*} is not mounted"
   [ "$started" -le $((now + 3600)) ] || refuse "the last start is in the future: a clock is or was wrong"
-  [ "$started" = 0 ] || is_due || { echo 'skipped: the job was already started for this due time'; exit 1; }
+  base=$(activated)
+  [ "${base:-0}" -gt "$started" ] && [ "$base" -le "$now" ] || base=$started
+  [ "$base" = 0 ] || is_due || { echo 'skipped: no due time has passed since the last start of the job or its timer'; exit 1; }
   [ "$invocation" = - ] || result=interrupted
   write_record "$now" "$INVOCATION_ID" "$result" || refuse "$record cannot be written"
 }
@@ -74,8 +83,8 @@ report() {
   fi
   [ "$started" = 0 ] || date --utc --date="@$started" '+started %F %T UTC'
   sed -n "s/^$started /failure the job was not started: /p" "$refusal" 2> /dev/null | grep . || case $result in
+    interrupted | 'signal TERM' | 'success TERM') echo 'failure the job was interrupted' ;;
     success*) ;;
-    interrupted | 'signal TERM') echo 'failure the job was interrupted' ;;
     exit-code*) echo "failure the job ended with exit status ${result#* }" ;;
     *) echo "failure the job ended with the result: $result" ;;
   esac
@@ -85,7 +94,9 @@ remove() {
   # 5: there is no such unit (systemctl(1), "Exit status")
   for unit in "$timer" "$job"; do systemctl stop -- "$unit" || [ $? = 5 ] || exit 1; done
   systemctl reset-failed -- "$timer" "$job" 2> /dev/null
-  rm -f -- "$record" "$refusal"
+  # 'cairn stop' of a layer below has also marked the timer
+  name=$(basename -- "$0" .sh)
+  rm -f -- "$record" "$refusal" "/etc/systemd/system/$timer.d/cairn-state-$name.conf" "/var/lib/cairn/state/$name" "/run/cairn/paused/$name"
   rm -f -- /etc/systemd/system/*.wants/"$timer" @unitFiles@ && systemctl daemon-reload && rm -- "$0"
 }
 

@@ -14,6 +14,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Timer;
+import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
 import io.cairn.shell.Shell;
 import java.nio.file.Path;
@@ -201,5 +202,23 @@ final class TimerEngineTest {
     assertThat(DrbdUnits.target((Layer.Drbd) stack.layer("r0"), stack.context().cluster()).text())
         .contains("app.service")
         .doesNotContain("tidy");
+  }
+
+  @Test
+  void aTimerThatStartsOnRestoredDataWaitsForItsNextDueTime() {
+    assertThat(
+            afterInstalling(
+                JOB,
+                "begin 01:00; export TRIGGER_UNIT=timer ACTIVATED=12:00; begin 12:00; begin 14:00"))
+        .isEqualTo("01:00 runs\n12:00 exit 1\n14:00 runs\n");
+  }
+
+  @Test
+  void aRestoreStopsTheJob() {
+    Stack stack = stack(JOB);
+    assertThat(
+            Stack.text(
+                new TimerEngine().stop(stack.layer("tidy"), new NodeName("n1"), stack.context())))
+        .contains("systemctl stop -- cairn-timer-tidy.timer cairn-timer-tidy.service");
   }
 }

@@ -7,6 +7,7 @@ cat > /usr/local/bin/systemctl <<'END'
 #!/bin/sh
 case $* in
   *TimersCalendar*) sed -n 's/^OnCalendar=..*/{ & ; next_elapse=(null) }/p' /etc/systemd/system/cairn-timer-tidy.timer ;;
+  *ActiveEnter*) date --date="2027-01-04 $ACTIVATED" '+ActiveEnterTimestamp=@%s' ;;
   'is-active -- '*) echo "${JOB:-inactive}" ;;
 esac
 END
