@@ -132,7 +132,7 @@ record NfsHandOver(DeclaredNfs declared, ForeignNode node, CibPrimitive server) 
     return Step.node("release", "nfs", node)
         .says(
             "Give the NFS server back to the former agents",
-            "it restarts where it runs; its clients keep their mounts")
+            "it restarts where it runs; its clients keep their mounts, but NFSv3 locks only if the agent has nfs_ip")
         .effect(Effect.DISRUPTIVE)
         .runs(
             declared.removal(),

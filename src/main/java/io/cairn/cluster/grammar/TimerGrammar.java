@@ -48,7 +48,7 @@ final class TimerGrammar {
               .instead("run", "unit"),
           new LayerPage(
               "Timer",
-              "A [scheduled job](../timers.md) that runs only where its layers are active.",
+              "A scheduled job that runs only where its layers are active.",
               List.of(
                   "Starts the job at most once for each due time, also across a move or a failover.",
                   "Ends a running job before its layers stop.",
