@@ -63,6 +63,7 @@ class ArchitectureTest {
           entry("provider", Set.of("host")),
           entry("proposal", Set.of("engine", ANY_ENGINE)),
           entry("handover", Set.of("proposal", "engine", ANY_ENGINE)),
+          entry("protect", Set.of("proposal", "engine", ANY_ENGINE)),
           entry("web", Set.of("app", "view", "plan", "engine")),
           entry(
               "cli",
@@ -94,7 +95,8 @@ class ArchitectureTest {
                   "host",
                   "provider",
                   "proposal",
-                  "handover")));
+                  "handover",
+                  "protect")));
 
   /**
    * An arrow that the table forbids and a reason allows.
@@ -121,6 +123,7 @@ class ArchitectureTest {
     "io.cairn.load..",
     "io.cairn.proposal..",
     "io.cairn.handover..",
+    "io.cairn.protect..",
     "io.cairn.view.."
   };
 

@@ -28,6 +28,7 @@ import io.cairn.cli.command.MoveCommand;
 import io.cairn.cli.command.NotifyCommand;
 import io.cairn.cli.command.PauseCommand;
 import io.cairn.cli.command.PlanCommand;
+import io.cairn.cli.command.ProtectCommand;
 import io.cairn.cli.command.RejoinCommand;
 import io.cairn.cli.command.ReleaseCommand;
 import io.cairn.cli.command.RenameCommand;
@@ -126,6 +127,7 @@ public final class Cairn implements Callable<Integer>, RootCommand {
           VerifyCommand.class,
           DestroyCommand.class,
           ReleaseCommand.class,
+          ProtectCommand.class,
           RunbookCommand.class,
           DiagramCommand.class,
           ExplainCommand.class,

@@ -314,6 +314,11 @@ public enum Code implements MessageCode {
   NOTIFY_NO_URL("NOTIFY-03", "The webhook URL is not set"),
   NOTIFY_NO_SENDMAIL("NOTIFY-04", "No mail transfer agent for alerts"),
 
+  PROTECT_OTHER_LAYERS("PROTECT-01", "'protect' names no suitable resource"),
+  PROTECT_REFUSED("PROTECT-02", "File system cannot be protected"),
+  PROTECT_NOT_YET("PROTECT-03", "Data is not yet protected"),
+  PROTECT_UNFINISHED("PROTECT-04", "Protection is not finished"),
+
   RAID_UNREADABLE("RAID-01", "Arrays could not be read"),
   RAID_OTHER_MEMBERS("RAID-02", "An array of that name has other members"),
   RAID_OTHER_LAYOUT("RAID-03", "RAID level or member count differs from the declaration"),

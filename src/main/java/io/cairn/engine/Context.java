@@ -93,6 +93,11 @@ public final class Context {
     return engines.implementing(HandOver.class).filter(it -> it.isPending(this)).findFirst();
   }
 
+  /** Whether a pending hand-over answers for the foreign data in that layer on that node. */
+  public boolean isConverted(Layer layer, NodeName node) {
+    return pendingHandOver().filter(it -> it.converts(layer, node, this)).isPresent();
+  }
+
   /** The reason why these steps may not run: a pending hand-over, or a stopped or paused layer. */
   public Optional<Finding> obstacle(List<Step> steps) {
     return pendingHandOver()

@@ -2,6 +2,8 @@ package io.cairn.engine;
 
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.Layer;
+import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +14,16 @@ import java.util.Optional;
 public interface HandOver extends Engine {
   /** Whether the file asks for a hand-over, and that has not ended. */
   boolean isPending(Context context);
+
+  /** The context in which the other engines plan while the hand-over is pending. */
+  default Context planning(Context seen) {
+    return seen.adopting();
+  }
+
+  /** Whether the pending hand-over checks and converts that layer itself on that node. */
+  default boolean converts(Layer layer, NodeName node, Context context) {
+    return false;
+  }
 
   /** The errors about steps of the other engines that must not be part of a hand-over. */
   List<Finding> objections(List<Step> steps, Context context);

@@ -52,6 +52,7 @@ public final class Cluster {
   private final Optional<Ups> ups;
   private final Optional<Provider> provider;
   private final boolean adopts;
+  private final Optional<LayerName> protects;
   private final Stacking stacking;
   private final Map<LayerName, DrbdGroup> groups;
   private final Memoized derived = new Memoized();
@@ -79,7 +80,8 @@ public final class Cluster {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        false);
+        false,
+        Optional.empty());
   }
 
   /** A cluster with backup, firewall, alert and provider settings. */
@@ -96,7 +98,8 @@ public final class Cluster {
       Optional<Notify> notifications,
       Optional<Ups> ups,
       Optional<Provider> provider,
-      boolean adopts) {
+      boolean adopts,
+      Optional<LayerName> protects) {
     this.name = name;
     this.nodes = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(nodes));
     this.networks = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(networks));
@@ -110,6 +113,7 @@ public final class Cluster {
     this.ups = ups;
     this.provider = provider;
     this.adopts = adopts;
+    this.protects = protects;
     for (Layer layer : layers.values()) {
       requireResolved(layer, layers, nodes);
     }
@@ -134,7 +138,8 @@ public final class Cluster {
         notifications,
         ups,
         provider,
-        adopts);
+        adopts,
+        protects);
   }
 
   /** A copy with other layers. */
@@ -152,7 +157,8 @@ public final class Cluster {
         notifications,
         ups,
         provider,
-        adopts);
+        adopts,
+        protects);
   }
 
   /** A copy whose alerts say that they come from the lab, and whose UPS is simulated. */
@@ -170,12 +176,18 @@ public final class Cluster {
         notifications.map(Notify::inLab),
         ups.map(Ups::inLab),
         provider,
-        adopts);
+        adopts,
+        protects);
   }
 
   /** Whether the file allows the hand-over of a cluster that Cairn did not build. */
   public boolean adopts() {
     return adopts;
+  }
+
+  /** The DRBD resource that takes over the file system on its source node. */
+  public Optional<LayerName> protects() {
+    return protects;
   }
 
   public ClusterName name() {

@@ -48,7 +48,7 @@ public final class Planner {
   /** The chosen part of the plan from observed to declared. */
   public static Result plan(Context seen, Selection selection) {
     Optional<HandOver> handOver = seen.pendingHandOver();
-    Context context = handOver.isPresent() ? seen.adopting() : seen;
+    Context context = handOver.map(it -> it.planning(seen)).orElse(seen);
     List<Finding> findings = findings(context);
     if (findings.stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {
       return new Result(selection, PartialPlan.NONE, findings);

@@ -45,6 +45,7 @@ final class MessagesPage {
           Map.entry("NET", "networks"),
           Map.entry("NOTIFY", "alerts"),
           Map.entry("TIMER", "scheduled jobs"),
+          Map.entry("PROTECT", "a running server that becomes a pair"),
           Map.entry("UPS", "the UPS"),
           Map.entry("NODE", "nodes"),
           Map.entry("RAID", "RAID arrays"),

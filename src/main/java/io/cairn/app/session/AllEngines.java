@@ -26,6 +26,7 @@ import io.cairn.engine.timer.TimerEngine;
 import io.cairn.engine.ups.UpsEngine;
 import io.cairn.handover.HandOverEngine;
 import io.cairn.operate.UpdateSnapshots;
+import io.cairn.protect.ProtectionEngine;
 import java.util.List;
 
 /** The list of all engines. */
@@ -58,6 +59,7 @@ public final class AllEngines {
                 new BackupEngine(),
                 new NotifyEngine(),
                 new UpsEngine(),
+                new ProtectionEngine(),
                 new HandOverEngine())));
   }
 }

@@ -269,6 +269,12 @@ public final class Grammar {
                   "Whether `apply` takes over the running, hand-built cluster that the file describes. `cairn release` needs it too.",
                   "true"),
               Key.optional(
+                  "protect",
+                  new Shape.Text(TextRule.LAYER_NAME),
+                  "none",
+                  "The DRBD resource that takes over the mounted file system of its `source` node. `cairn protect` writes it, and `--undo` needs it.",
+                  "r0"),
+              Key.optional(
                   "backup",
                   new Shape.Fields(BackupGrammar.BACKUP),
                   "none",

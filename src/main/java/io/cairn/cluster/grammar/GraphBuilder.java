@@ -83,7 +83,8 @@ public final class GraphBuilder {
                 .fields("provider")
                 .flatMap(provider -> provider.fields("openstack"))
                 .map(this::openStack),
-            draft.file().word("adopt").filter(word -> isTrue(word.text())).isPresent());
+            draft.file().word("adopt").filter(word -> isTrue(word.text())).isPresent(),
+            draft.file().word("protect").map(word -> new LayerName(word.text())));
     return StackedResourceExpansion.expanded(plain, movingAddresses());
   }
 

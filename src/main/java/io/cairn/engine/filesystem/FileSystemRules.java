@@ -32,6 +32,9 @@ final class FileSystemRules {
   /** The findings for one surveyed node. */
   static List<Finding> of(
       Layer.FileSystem layer, NodeName node, Context context, FileSystemFacts facts) {
+    if (context.isConverted(layer, node)) {
+      return List.of();
+    }
     List<Finding> findings = new ArrayList<>();
     DevicePath device = context.deviceBelow(layer, node);
     Optional<Device> found = facts.node().blocks().at(device);

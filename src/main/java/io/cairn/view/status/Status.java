@@ -68,7 +68,7 @@ public record Status(
 
   /** Collects the layer states from every engine, for a view of the selection. */
   public static Status of(Context seen, Selection selection) {
-    Context context = seen.pendingHandOver().isPresent() ? seen.adopting() : seen;
+    Context context = seen.pendingHandOver().map(it -> it.planning(seen)).orElse(seen);
     UnansweredProbes unanswered = new UnansweredProbes(context);
     List<Engine> engines = context.engines().all();
     return new Status(

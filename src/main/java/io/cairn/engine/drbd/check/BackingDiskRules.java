@@ -23,14 +23,18 @@ record BackingDiskRules(ResourceView view, Context context) {
 
   List<Finding> findings() {
     List<Finding> findings = new ArrayList<>();
-    for (ResourceView.OnNode on : view.seen()) {
+    List<ResourceView.OnNode> checked =
+        view.seen().stream()
+            .filter(on -> !context.isConverted(view.declared(), on.node()))
+            .toList();
+    for (ResourceView.OnNode on : checked) {
       missing(on).ifPresent(findings::add);
       metadata(on).ifPresent(findings::add);
       if (on.known().disk().metadata() instanceof Metadata.None) {
         inUse(on).or(() -> carries(on)).ifPresent(findings::add);
       }
     }
-    sizes().ifPresent(findings::add);
+    sizes().filter(_ -> checked.size() == view.seen().size()).ifPresent(findings::add);
     if (findings.isEmpty()) {
       noneLeft().ifPresent(findings::add);
     }

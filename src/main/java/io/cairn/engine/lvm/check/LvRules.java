@@ -40,7 +40,9 @@ public record LvRules(
     Lv volume = there.get();
     List<Finding> findings = new ArrayList<>();
     List<Finding> cache = cache(volume);
-    if (!volume.tags().contains(tag()) && !context.isAdopting()) {
+    if (!volume.tags().contains(tag())
+        && !context.isAdopting()
+        && !context.isConverted(layer, node)) {
       findings.add(notOurs(volume));
     } else if (!types().contains(volume.type())) {
       findings.add(otherType(volume));

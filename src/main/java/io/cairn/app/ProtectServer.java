@@ -1,0 +1,83 @@
+package io.cairn.app;
+
+import io.cairn.app.port.Result;
+import io.cairn.app.port.UserException;
+import io.cairn.app.session.AllEngines;
+import io.cairn.app.session.Approval;
+import io.cairn.app.session.Invocation;
+import io.cairn.app.session.Session;
+import io.cairn.engine.AdminStates;
+import io.cairn.engine.Context;
+import io.cairn.engine.Engine;
+import io.cairn.engine.Engines;
+import io.cairn.graph.Layer;
+import io.cairn.plan.Plan;
+import io.cairn.proposal.MountInspection;
+import io.cairn.proposal.ProtectionProposal;
+import io.cairn.proposal.ServerGroup;
+import io.cairn.proposal.foreign.ForeignServer;
+import io.cairn.protect.ProtectionUndo;
+import io.cairn.shell.Printable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code cairn protect}: describes a single server as one of a pair, or takes the pair apart. */
+public record ProtectServer(Invocation invocation) {
+  /**
+   * Writes the cluster file. It only reads the servers.
+   *
+   * @param data {@code HOST:/MOUNT}
+   * @param name the cluster's name; in the lab, that of the lab
+   */
+  public void describe(String data, String second, Optional<String> name) {
+    int colon = data.indexOf(":/");
+    if (colon < 0) {
+      throw new UserException(
+          "name the first server with its mount point, as in: root@db1:/var/lib/postgresql");
+    }
+    String mount = data.substring(colon + 1).replaceFirst("(?<=.)/+$", "");
+    refuse(mount, MountInspection.pathObstacle(mount).stream().toList());
+    invocation.source().requireNew();
+    List<Engine> engines = new ArrayList<>(AllEngines.build().all());
+    engines.addAll(List.of(new ServerGroup.Probes(), new MountInspection.Probes(mount)));
+    List<ForeignServer> servers =
+        new NamedServers(
+                invocation.with(new Engines(engines)),
+                List.of(data.substring(0, colon), second),
+                name)
+            .survey(Session::survey);
+    ProtectionProposal proposal =
+        new ProtectionProposal(servers.getFirst(), mount, servers.getLast());
+    refuse(mount, proposal.obstacles());
+    invocation.source().createChecked(proposal.text(name.orElseGet(proposal::clusterName)));
+  }
+
+  private static void refuse(String mount, List<String> obstacles) {
+    if (!obstacles.isEmpty()) {
+      throw new UserException(
+          Printable.text(mount + " cannot be protected:\n  " + String.join("\n  ", obstacles)));
+    }
+  }
+
+  public Result undo(boolean isDryRun) {
+    try (Session session = invocation.open("cairn protect --undo", isDryRun)) {
+      Context context = session.survey();
+      for (Layer layer : new AdminStates(context).layers()) {
+        ControlLayer.requireUnmarked(layer, context);
+      }
+      ProtectionUndo undo = new ProtectionUndo(context);
+      Optional<String> obstacle = undo.obstacle();
+      if (obstacle.isPresent()) {
+        throw new UserException(obstacle.get() + ". Nothing was changed.");
+      }
+      Plan plan = Plan.of(undo.steps());
+      session.show(plan);
+      if (isDryRun) {
+        return Result.DONE;
+      }
+      invocation.requireAgreement(Approval.QUESTION, "yes");
+      return session.run(plan, undo.result());
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package io.cairn.cli.command;
+
+import io.cairn.app.ProtectServer;
+import io.cairn.app.port.UserException;
+import io.cairn.cli.option.ChangeOptions;
+import io.cairn.cli.terminal.ExitCode;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "protect",
+    description = {
+      "Turns a running server into a pair.",
+      "Surveys a file system on a logical volume, the services that use it, and a second server, and writes a cluster file."
+          + " 'cairn apply' then puts the file system under DRBD in place, with one stop of the services."
+    },
+    footer = {
+      "  cairn protect root@db1:/srv root@db2     write cluster.yaml",
+      "  cairn protect --undo                     back to the plain file system"
+    })
+public final class ProtectCommand implements Callable<Integer> {
+  @Mixin private ChangeOptions cluster = new ChangeOptions();
+
+  @Parameters(
+      paramLabel = "HOST",
+      arity = "0..2",
+      description = "the server with the data, as HOST:/MOUNT; then the second server")
+  private List<String> hosts = List.of();
+
+  @Option(
+      names = "--name",
+      paramLabel = "CLUSTER",
+      description = "the name of the cluster; with --lab, that of the lab")
+  private @Nullable String name;
+
+  @Option(names = "--undo", description = "mount the file system without DRBD again, with one stop")
+  private boolean undo;
+
+  @Option(names = "--dry-run", description = "with --undo: only show the plan")
+  private boolean dryRun;
+
+  @Override
+  public Integer call() {
+    if (undo ? !hosts.isEmpty() || name != null : hosts.size() != 2 || dryRun) {
+      throw new UserException(
+          "expected 'cairn protect HOST:/MOUNT HOST', or 'cairn protect --undo [--dry-run]'.");
+    }
+    ProtectServer protection = new ProtectServer(cluster.invocation());
+    if (undo) {
+      return ExitCode.of(protection.undo(dryRun));
+    }
+    protection.describe(hosts.getFirst(), hosts.getLast(), Optional.ofNullable(name));
+    System.out.println(
+        "Wrote "
+            + cluster.file
+            + "; the servers are unchanged. Read it, make a backup, then: cairn plan"
+            + cluster.again());
+    return ExitCode.OK;
+  }
+}

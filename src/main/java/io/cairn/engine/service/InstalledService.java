@@ -1,0 +1,25 @@
+package io.cairn.engine.service;
+
+import io.cairn.engine.step.Command;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.Layer;
+import io.cairn.graph.name.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A service that was installed before Cairn came, and may outlive the cluster. */
+public record InstalledService(Layer.Service layer, Cluster cluster) {
+  /** The files and directories that may hold its configuration. */
+  public List<String> configuration() {
+    return Drift.places(layer);
+  }
+
+  /** Removes Cairn's additions, and does not stop the service. A daemon-reload must follow. */
+  public List<Command> release(NodeName node) {
+    List<Command> commands = new ArrayList<>(PostgresqlGuard.removal(layer, node, cluster));
+    commands.add(Command.script(new ServiceTriggers(layer, cluster).release()));
+    commands.add(Command.exec("rm", "--force", "--", ServiceUnit.path(layer)));
+    commands.add(Command.script(DpkgWrapper.REMOVE));
+    return commands;
+  }
+}

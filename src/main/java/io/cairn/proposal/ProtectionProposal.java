@@ -1,0 +1,172 @@
+package io.cairn.proposal;
+
+import io.cairn.engine.drbd.state.Metadata;
+import io.cairn.engine.lvm.state.Lv;
+import io.cairn.engine.lvm.state.Vg;
+import io.cairn.graph.name.LayerName;
+import io.cairn.graph.unit.Extents;
+import io.cairn.graph.unit.Size;
+import io.cairn.proposal.foreign.ForeignServer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The cluster file that replicates a file system of the first server to the second. */
+public record ProtectionProposal(ForeignServer first, String mount, ForeignServer second) {
+  /** The smallest volume that leaves that size beside DRBD's internal metadata. */
+  public static Size withMetadata(Size data) {
+    Extents extents = Extents.holding(data);
+    while (Metadata.left(extents.size()).compareTo(data) < 0) {
+      extents = extents.plus(new Extents(1));
+    }
+    return extents.size();
+  }
+
+  private MountInspection inspection() {
+    return new MountInspection(mount, first.facts());
+  }
+
+  private List<Server> servers() {
+    return Stream.of(first, second).map(it -> Server.of(it.ssh(), it.facts())).toList();
+  }
+
+  /** The reasons why there is no proposal. */
+  public List<String> obstacles() {
+    List<String> found = new ArrayList<>(inspection().obstacles());
+    if (!found.isEmpty()) {
+      return found;
+    }
+    Lv volume = inspection().volume().orElseThrow();
+    Size size = withMetadata(volume.size());
+    Size added = new Size(size.bytes() - volume.size().bytes());
+    if (groupsWith(added, first).noneMatch(volume.group()::equals)) {
+      found.add(
+          "%s needs %s free for DRBD's metadata, in extents of 4 MiB; nothing is shrunk, so add a disk with vgextend"
+              .formatted(volume.group(), added));
+    }
+    if (secondGroup(volume).isEmpty()) {
+      found.add(
+          "%s needs a volume group with %s free, in extents of 4 MiB: vgcreate %s DISK"
+              .formatted(second.name(), size, volume.group()));
+    }
+    if (inspection().users().isEmpty()) {
+      found.add("no running service uses " + mount + "; start the service, so that Cairn finds it");
+    }
+    if (ReplicationNetwork.among(servers()).isEmpty()) {
+      found.add("the servers have no subnet in common for replication");
+    }
+    return found;
+  }
+
+  private static Stream<String> groupsWith(Size free, ForeignServer server) {
+    return server.lvm().groups().found().stream()
+        .flatMap(List::stream)
+        .filter(group -> group.missing() == 0 && group.extent().equals(Extents.SIZE))
+        .filter(group -> group.free().size().compareTo(free) >= 0)
+        .map(Vg::name)
+        .filter(LayerName::isValid);
+  }
+
+  private Optional<String> secondGroup(Lv volume) {
+    List<String> groups = groupsWith(withMetadata(volume.size()), second).toList();
+    return groups.contains(volume.group())
+        ? Optional.of(volume.group())
+        : groups.stream().findFirst();
+  }
+
+  /** The file's text; there must be no {@link #obstacles}. */
+  public String text(String cluster) {
+    FileDraft draft = new FileDraft();
+    ReplicationNetwork network = ReplicationNetwork.among(servers()).getFirst();
+    for (Server server : servers()) {
+      draft.node(
+          server.name().text(),
+          "ssh: " + YamlScalars.text(server.ssh().toString()),
+          "address: " + YamlScalars.text(network.addressOf(server).shortText()));
+    }
+    draft.networks.add("replication", network.subnet(), network.nic(), "DRBD does not encrypt");
+    String over = volumes(draft, inspection().volume().orElseThrow());
+    String resource = draft.name("r0");
+    draft.layers.add(
+        resource,
+        "the data is copied from the source",
+        "type: drbd",
+        "over: " + over,
+        "prefer: " + first.name(),
+        "source: " + first.name());
+    String data = draft.name(resource + "-data");
+    draft.layers.add(
+        data,
+        "the existing file system; this name becomes its label",
+        "type: " + inspection().format(),
+        "over: " + resource,
+        "mount: " + mount,
+        list("options", inspection().options()));
+    inspection().users().forEach(user -> service(draft, user, data));
+    return draft
+        .file("cairn protect", cluster, "failover: manual\nprotect: " + resource + "\n")
+        .text();
+  }
+
+  /** The default name of the cluster. */
+  public String clusterName() {
+    return Proposal.clusterName(servers());
+  }
+
+  private String volumes(FileDraft draft, Lv volume) {
+    String other = secondGroup(volume).orElseThrow();
+    Stream.of(volume.group(), volume.name(), other).forEach(draft::claim);
+    Size size = withMetadata(volume.size());
+    if (other.equals(volume.group())) {
+      volume(draft, other, volume.name(), size, "");
+      return YamlScalars.text(volume.name());
+    }
+    String replica = draft.name(volume.name());
+    volume(draft, volume.group(), volume.name(), size, "nodes: [" + first.name() + "]");
+    volume(draft, other, replica, size, "nodes: [" + second.name() + "]");
+    return "{ %s: %s, %s: %s }"
+        .formatted(first.name(), YamlScalars.text(volume.name()), second.name(), replica);
+  }
+
+  private static void volume(FileDraft draft, String group, String name, Size size, String nodes) {
+    draft.layers.add(
+        YamlScalars.text(group),
+        "its other volumes stay unchanged",
+        "type: vg",
+        "existing: true",
+        nodes);
+    draft.layers.add(
+        YamlScalars.text(name),
+        "the current size, plus DRBD's metadata",
+        "type: lv",
+        "over: " + YamlScalars.text(group),
+        "size: " + (size.bytes() >> 20) + "M");
+  }
+
+  /** Packages with the same first word belong together, as postgresql-17-postgis-3 does. */
+  private void service(FileDraft draft, MountInspection.User user, String data) {
+    String family = user.unitPackage().replaceFirst("-.*", "") + "-";
+    draft.layers.add(
+        draft.name(user.unit().replaceFirst("\\.service$", "")),
+        "stopped once; " + second.name() + " gets its packages and its configuration",
+        "type: service",
+        "over: " + data,
+        "unit: " + YamlScalars.text(user.unit()),
+        list(
+            "packages",
+            first.facts().system().packages().keySet().stream()
+                .filter(name -> (name + "-").startsWith(family))
+                .sorted()
+                .toList()),
+        inspection()
+            .postgresqlPort()
+            .filter(_ -> user.unit().equals("postgresql.service"))
+            .map(port -> "ready: " + YamlScalars.text("postgresql://:" + port))
+            .orElse(""));
+  }
+
+  private static String list(String key, List<String> values) {
+    return values.isEmpty() ? "" : key + ": " + values.stream().map(YamlScalars::text).toList();
+  }
+}

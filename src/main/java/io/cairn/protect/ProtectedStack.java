@@ -1,0 +1,178 @@
+package io.cairn.protect;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.drbd.plan.ResourceView;
+import io.cairn.engine.drbd.state.DeclaredResources;
+import io.cairn.engine.drbd.state.MinorPortAllocation;
+import io.cairn.engine.fact.DeviceNames;
+import io.cairn.engine.snapshot.SnapshotTags;
+import io.cairn.engine.step.Command;
+import io.cairn.engine.step.Guard;
+import io.cairn.graph.Below;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.Layer;
+import io.cairn.graph.name.DevicePath;
+import io.cairn.graph.name.LayerName;
+import io.cairn.graph.name.NodeName;
+import io.cairn.graph.policy.Failover;
+import io.cairn.graph.unit.Extents;
+import io.cairn.graph.unit.Size;
+import io.cairn.shell.Script;
+import io.cairn.shell.Shell;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The layers that the key {@code protect} refers to.
+ *
+ * @param source the server that has the data
+ * @param volume the logical volume on that server
+ */
+record ProtectedStack(
+    Cluster cluster,
+    Layer.Drbd resource,
+    NodeName source,
+    Layer.LogicalVolume volume,
+    Layer.FileSystem fileSystem) {
+  static final String PLAIN =
+      "only two nodes, 'failover: manual', and this resource with its volumes, file system and services";
+
+  /** Empty without the key, or if the resource has another shape. */
+  static Optional<ProtectedStack> of(Cluster cluster) {
+    return DeclaredResources.all(cluster).stream()
+        .filter(resource -> cluster.protects().equals(Optional.of(resource.name())))
+        .findFirst()
+        .flatMap(resource -> resource.source().flatMap(source -> of(cluster, resource, source)));
+  }
+
+  private static Optional<ProtectedStack> of(
+      Cluster cluster, Layer.Drbd resource, NodeName source) {
+    return cluster.nodesOf(resource).size() == 2
+            && !cluster.adopts()
+            && cluster.below(resource, source) instanceof Below.OnLayer(var lower)
+            && cluster.layer(lower) instanceof Layer.LogicalVolume volume
+            && volume.fixedSize().isPresent()
+        ? cluster.above(resource).stream()
+            .filter(Layer.FileSystem.class::isInstance)
+            .findFirst()
+            .map(
+                upper ->
+                    new ProtectedStack(cluster, resource, source, volume, (Layer.FileSystem) upper))
+        : Optional.empty();
+  }
+
+  LayerName name() {
+    return resource.name();
+  }
+
+  NodeName peer() {
+    return cluster.nodesOf(resource).stream()
+        .filter(node -> !node.equals(source))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  LayerName group() {
+    return new LayerName(cluster.below(volume, source).text());
+  }
+
+  DevicePath disk() {
+    return DeviceNames.of(volume, source, cluster).orElseThrow();
+  }
+
+  /** The size of the volume with the metadata. */
+  Size size() {
+    return Extents.holding(volume.fixedSize().orElseThrow()).size();
+  }
+
+  String mount() {
+    return fileSystem.mount();
+  }
+
+  String tag() {
+    return SnapshotTags.cluster(cluster.name());
+  }
+
+  /** The directory on the source with the former settings, and the markers of the stages. */
+  String record() {
+    return "/var/lib/cairn/protect/" + name();
+  }
+
+  String fstabPrefix() {
+    return "# protected by Cairn as " + name() + ": ";
+  }
+
+  /** A shell condition: the fstab line is commented out. */
+  String isRetired() {
+    return "grep -q -F " + Shell.quote(fstabPrefix()) + " /etc/fstab";
+  }
+
+  List<Layer.Service> services() {
+    return cluster.above(fileSystem).stream()
+        .filter(Layer.Service.class::isInstance)
+        .map(Layer.Service.class::cast)
+        .toList();
+  }
+
+  ResourceView view(Context context) {
+    return ResourceView.of(resource, context, MinorPortAllocation.in(context));
+  }
+
+  /** Whether the file declares {@link #PLAIN}: all that the switch and its reversal handle. */
+  boolean isPlain() {
+    return cluster.nodes().size() == 2
+        && cluster.failover() == Failover.MANUAL
+        && Stream.of(cluster.backup(), cluster.firewall(), cluster.notifications(), cluster.ups())
+            .allMatch(Optional::isEmpty)
+        && cluster.layer(group()).isExisting()
+        && volume.cache().isEmpty()
+        && fileSystem.snapshots().isEmpty()
+        && cluster.layers().values().stream()
+            .allMatch(
+                layer ->
+                    cluster.downFrom(fileSystem).contains(layer)
+                        || (layer instanceof Layer.Service service
+                            && services().contains(service)));
+  }
+
+  /** Defines the functions of functions.sh for the rest of a step. */
+  Command functions() {
+    return Command.script(
+        Script.of(
+                    "disk=@disk@ format=@format@ mount=@mount@ options=@options@\nrecord=@record@ resource=@resource@ retired=@retired@ services=@services@\n")
+                .with("disk", disk())
+                .with("format", fileSystem.format().word())
+                .with("mount", mount())
+                .with(
+                    "options",
+                    fileSystem.options().isEmpty()
+                        ? "defaults"
+                        : String.join(",", fileSystem.options()))
+                .with("retired", fstabPrefix())
+                .with("record", record())
+                .with("resource", name())
+                .with(
+                    "services",
+                    services().stream().map(Layer.Service::unit).collect(Collectors.joining(" ")))
+                .text()
+            + script("functions.sh").text());
+  }
+
+  /** The volume has the file system with which the protection began. */
+  Guard holdsRecordedData() {
+    return Guard.that(
+        disk() + " holds the recorded file system",
+        "read -r uuid < %s/uuid\n[ \"$(blkid --probe --usages filesystem --match-tag UUID --output value -- %s)\" = \"$uuid\" ]"
+            .formatted(record(), disk()));
+  }
+
+  static Script script(String name) {
+    return Script.resource(ProtectedStack.class, name).withoutFinalNewline();
+  }
+
+  static String shell(List<Command> commands) {
+    return commands.stream().map(Command::toShell).collect(Collectors.joining("\n"));
+  }
+}

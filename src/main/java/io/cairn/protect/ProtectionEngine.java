@@ -1,0 +1,143 @@
+package io.cairn.protect;
+
+import io.cairn.diagnostic.Code;
+import io.cairn.diagnostic.Finding;
+import io.cairn.diagnostic.Location;
+import io.cairn.engine.Context;
+import io.cairn.engine.HandOver;
+import io.cairn.engine.Health;
+import io.cairn.engine.NodeState;
+import io.cairn.engine.drbd.plan.ResourceView;
+import io.cairn.engine.fact.Probe;
+import io.cairn.engine.step.Step;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.Layer;
+import io.cairn.graph.name.NodeName;
+import java.util.List;
+import java.util.Optional;
+
+/** The engine for the key {@code protect}; owns no layer. */
+public final class ProtectionEngine implements HandOver {
+  @Override
+  public String name() {
+    return "protect";
+  }
+
+  @Override
+  public List<Probe> probes(Cluster cluster, NodeName node) {
+    return ProtectedStack.of(cluster)
+        .filter(stack -> stack.source().equals(node))
+        .map(ProtectionStage::probes)
+        .orElse(List.of());
+  }
+
+  private static ProtectionStage stage(Context context) {
+    return ProtectedStack.of(context.cluster())
+        .map(stack -> ProtectionStage.of(stack, context))
+        .orElse(ProtectionStage.NONE);
+  }
+
+  private static ProtectedStack stack(Context context) {
+    return ProtectedStack.of(context.cluster()).orElseThrow();
+  }
+
+  @Override
+  public boolean isPending(Context context) {
+    return stage(context).isPending();
+  }
+
+  /** Nothing is adopted beyond {@link #converts}: the second server must be blank as usual. */
+  @Override
+  public Context planning(Context seen) {
+    return seen;
+  }
+
+  @Override
+  public boolean converts(Layer layer, NodeName node, Context context) {
+    ProtectedStack stack = stack(context);
+    return node.equals(stack.source())
+        && List.<Layer>of(stack.volume(), stack.resource(), stack.fileSystem()).contains(layer);
+  }
+
+  @Override
+  public List<Step> plan(Context context) {
+    return stage(context) == ProtectionStage.SWITCHED
+        ? List.of(new ProtectionPlanner(stack(context), context).finish())
+        : List.of();
+  }
+
+  @Override
+  public List<Step> around(List<Step> steps, Context context) {
+    return new ProtectionPlanner(stack(context), context).around(steps);
+  }
+
+  @Override
+  public List<Finding> check(Cluster cluster) {
+    return cluster
+        .protects()
+        .filter(_ -> ProtectedStack.of(cluster).isEmpty())
+        .map(
+            name ->
+                Finding.error(Code.PROTECT_OTHER_LAYERS)
+                    .at(Location.of("protect"))
+                    .saw(
+                        name.text(),
+                        "a DRBD resource on two nodes, with 'source', between an lv of a fixed size and a file system, and no 'adopt'")
+                    .because(
+                        "Only such a resource can take over a mounted file system.",
+                        "Let 'cairn protect' write the file. If the data is protected already, remove the key."))
+        .stream()
+        .toList();
+  }
+
+  @Override
+  public List<Finding> check(Context context) {
+    return isPending(context) ? new ProtectionRules(stack(context), context).findings() : List.of();
+  }
+
+  @Override
+  public List<Finding> objections(List<Step> steps, Context context) {
+    return new ProtectionRules(stack(context), context).objections(steps);
+  }
+
+  @Override
+  public Optional<Finding> obstacle(List<Step> steps, Context context) {
+    return steps.stream().allMatch(ProtectionPlanner::isOwn)
+        ? Optional.empty()
+        : Optional.of(
+            Finding.error(Code.PROTECT_UNFINISHED)
+                .at(Location.of(stack(context).name()))
+                .saw("the file system is not on DRBD", "")
+                .because(
+                    "This command could harm the only copy of the data.",
+                    "Finish with 'cairn apply', or go back with 'cairn protect --undo'."));
+  }
+
+  @Override
+  public List<NodeState> nodeStates(Context context) {
+    if (!isPending(context)
+        && (stage(context) != ProtectionStage.SWITCHED || hasSecondReplica(context))) {
+      return List.of();
+    }
+    ProtectedStack stack = stack(context);
+    Finding finding =
+        Finding.warning(Code.PROTECT_NOT_YET)
+            .at(Location.on(stack.source(), stack.mount()))
+            .saw(
+                isPending(context)
+                    ? "the file system is not on DRBD"
+                    : "the initial sync is not known to have ended",
+                "")
+            .because(
+                "Only one server has the data, so nothing can fail over.",
+                "'cairn apply' goes on, and waits for the sync. 'cairn protect --undo' goes back.");
+    return List.of(
+        new NodeState(
+            stack.source(), "data", Health.DEGRADED, "not yet protected", List.of(finding)));
+  }
+
+  private static boolean hasSecondReplica(Context context) {
+    ProtectedStack stack = stack(context);
+    return stack.view(context).on(stack.peer()).filter(ResourceView.OnNode::isUpToDate).isPresent();
+  }
+}

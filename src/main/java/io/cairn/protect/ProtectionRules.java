@@ -1,0 +1,135 @@
+package io.cairn.protect;
+
+import io.cairn.diagnostic.Code;
+import io.cairn.diagnostic.Finding;
+import io.cairn.diagnostic.Location;
+import io.cairn.engine.Context;
+import io.cairn.engine.drbd.plan.ResourceView;
+import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.lvm.state.Lv;
+import io.cairn.engine.lvm.state.LvmFacts;
+import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.LayerCondition;
+import io.cairn.engine.step.Step;
+import io.cairn.graph.Layer;
+import io.cairn.graph.unit.Size;
+import io.cairn.proposal.MountInspection;
+import io.cairn.proposal.ProtectionProposal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The reasons to refuse a pending protection. */
+record ProtectionRules(ProtectedStack stack, Context context) {
+  List<Finding> findings() {
+    ProtectionStage stage = ProtectionStage.of(stack, context);
+    if (stage == ProtectionStage.UNDOING) {
+      return List.of(refusal("'cairn protect --undo' was interrupted; run it again"));
+    }
+    NodeFacts facts = context.facts(stack.source()).orElseThrow();
+    List<String> causes = new ArrayList<>(ofFile());
+    causes.addAll(ofSize(facts, stage));
+    if (stage != ProtectionStage.SWITCHING) {
+      causes.addAll(ofMount(new MountInspection(stack.mount(), facts)));
+    }
+    if (stack.view(context).on(stack.peer()).filter(ResourceView.OnNode::isNew).isEmpty()) {
+      causes.add(stack.peer() + " does not answer, or has a replica with data");
+    }
+    return causes.stream().map(this::refusal).toList();
+  }
+
+  private List<String> ofFile() {
+    List<String> causes = new ArrayList<>();
+    if (!stack.isPlain()
+        || stack.services().stream().anyMatch(service -> !service.files().isEmpty())) {
+      causes.add(
+          "until the switch, the file may have " + ProtectedStack.PLAIN + ", without 'files'");
+    }
+    if (!context.activeOn(stack.resource()).equals(List.of(stack.source()))) {
+      causes.add("'prefer' must name the source, " + stack.source());
+    }
+    if (!stack.cluster().lowerLayers(stack.resource()).stream()
+        .allMatch(
+            lower ->
+                lower instanceof Layer.LogicalVolume volume
+                    && volume.fixedSize().equals(stack.volume().fixedSize()))) {
+      causes.add("both nodes need an lv of the same size");
+    }
+    return causes;
+  }
+
+  private List<String> ofSize(NodeFacts facts, ProtectionStage stage) {
+    Optional<Size> now =
+        LvmFacts.of(facts).volume(stack.group(), stack.volume().name().text()).map(Lv::size);
+    Optional<Size> former =
+        stage == ProtectionStage.UNTOUCHED
+            ? now
+            : facts
+                .file(stack.record() + "/bytes")
+                .found()
+                .map(String::strip)
+                .filter(text -> text.matches("\\d{1,18}"))
+                .map(text -> new Size(Long.parseLong(text)));
+    if (now.isEmpty() || former.isEmpty()) {
+      return List.of("the size of " + stack.disk() + " is unknown");
+    }
+    long needed =
+        Math.max(now.get().bytes(), ProtectionProposal.withMetadata(former.get()).bytes());
+    return stack.size().bytes() >= needed
+        ? List.of()
+        : List.of(
+            "%s needs 'size: %dM' for its data and DRBD's metadata"
+                .formatted(stack.volume().name(), needed >> 20));
+  }
+
+  private List<String> ofMount(MountInspection seen) {
+    List<String> causes = new ArrayList<>(seen.obstacles());
+    if (context
+        .facts(stack.source())
+        .flatMap(facts -> facts.mounts().at(stack.mount()))
+        .isEmpty()) {
+      // a switch that was killed right after its unmount; the step's guards identify the volume
+      return ProtectionStage.of(stack, context) == ProtectionStage.BEGUN ? List.of() : causes;
+    }
+    boolean isDeclared =
+        seen.format().equals(stack.fileSystem().format().word())
+            && seen.volume()
+                .filter(
+                    volume ->
+                        volume.group().equals(stack.group().text())
+                            && volume.name().equals(stack.volume().name().text()))
+                .isPresent();
+    if (causes.isEmpty() && !isDeclared) {
+      causes.add("it is not " + stack.fileSystem().format().word() + " on " + stack.disk());
+    }
+    seen.users().stream()
+        .map(MountInspection.User::unit)
+        .filter(unit -> stack.services().stream().noneMatch(service -> service.unit().equals(unit)))
+        .forEach(unit -> causes.add(unit + " depends on it, and has no layer"));
+    return causes;
+  }
+
+  /** The services stay as they are on the source, and must not be in use on the peer. */
+  List<Finding> objections(List<Step> steps) {
+    return stack.services().stream()
+        .flatMap(
+            service ->
+                steps.stream()
+                    .filter(
+                        step ->
+                            step.provides()
+                                    .contains(
+                                        LayerCondition.INSTALLED.of(service.name(), stack.source()))
+                                || step.provides()
+                                    .contains(Condition.stopped(service.name(), stack.peer()))))
+        .map(step -> refusal("the file asks for this on " + step.node() + ": " + step.intent()))
+        .toList();
+  }
+
+  private Finding refusal(String cause) {
+    return Finding.error(Code.PROTECT_REFUSED)
+        .at(Location.on(stack.source(), stack.mount()))
+        .saw(cause, "")
+        .because("The volume has the only copy of the data.", "Remove the cause, then: cairn plan");
+  }
+}

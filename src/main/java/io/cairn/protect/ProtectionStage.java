@@ -1,0 +1,82 @@
+package io.cairn.protect;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.fact.Probe;
+import io.cairn.engine.lvm.state.LvmFacts;
+import io.cairn.proposal.MountInspection;
+import io.cairn.shell.Reply;
+import io.cairn.shell.Shell;
+import java.util.List;
+
+/** How far a protection has come, according to the server that had the data. */
+enum ProtectionStage {
+  /** Nothing to take over: the server is blank, was built by Cairn, or does not answer. */
+  NONE,
+  /** The volume is the administrator's. */
+  UNTOUCHED,
+  /** The former settings are recorded, and fstab still mounts the volume. */
+  BEGUN,
+  /** The fstab line is commented out, and DRBD may not start yet. */
+  SWITCHING,
+  /** An ordinary resource, whose peer has yet to get all data. */
+  SWITCHED,
+  PROTECTED,
+  UNDOING;
+
+  private static final String PROBE = "protect:stage";
+
+  static List<Probe> probes(ProtectedStack stack) {
+    String isRetired = stack.isRetired();
+    return List.of(
+        new Probe(
+            PROBE,
+            "! %1$s || echo retired\n[ ! -d %2$s ] || ls %2$s"
+                .formatted(isRetired, stack.record())),
+        Probe.file(stack.record() + "/bytes"),
+        MountInspection.probe(
+            stack.mount(),
+            isRetired
+                + " || findmnt --noheadings --output SOURCE --mountpoint "
+                + Shell.quote(stack.mount())
+                + " | grep -q ^/dev/drbd"));
+  }
+
+  static ProtectionStage of(ProtectedStack stack, Context context) {
+    return context
+        .facts(stack.source())
+        .flatMap(
+            facts ->
+                facts
+                    .reply(PROBE)
+                    .filter(Reply::ok)
+                    .map(reply -> of(reply.out().lines().toList(), stack, facts)))
+        .orElse(NONE);
+  }
+
+  private static ProtectionStage of(List<String> markers, ProtectedStack stack, NodeFacts facts) {
+    if (!markers.contains("uuid")) {
+      return LvmFacts.of(facts)
+              .volume(stack.group(), stack.volume().name().text())
+              .filter(volume -> !volume.tags().contains(stack.tag()))
+              .isPresent()
+          ? UNTOUCHED
+          : NONE;
+    }
+    if (markers.contains("undoing")) {
+      return UNDOING;
+    }
+    if (markers.contains("switched")) {
+      return markers.contains("protected") ? PROTECTED : SWITCHED;
+    }
+    return markers.contains("retired") ? SWITCHING : BEGUN;
+  }
+
+  /** Whether the engines cannot plan the server's layers on their own. */
+  boolean isPending() {
+    return switch (this) {
+      case UNTOUCHED, BEGUN, SWITCHING, UNDOING -> true;
+      case NONE, SWITCHED, PROTECTED -> false;
+    };
+  }
+}

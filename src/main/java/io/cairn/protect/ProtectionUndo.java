@@ -1,0 +1,184 @@
+package io.cairn.protect;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.drbd.command.DrbdGuards;
+import io.cairn.engine.drbd.plan.ResourceView;
+import io.cairn.engine.drbd.state.DrbdPaths;
+import io.cairn.engine.service.InstalledService;
+import io.cairn.engine.step.Command;
+import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.Effect;
+import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.PlanSymbol;
+import io.cairn.engine.step.Step;
+import io.cairn.engine.systemd.UnitCommands;
+import io.cairn.engine.systemd.Units;
+import io.cairn.graph.name.DevicePath;
+import io.cairn.graph.name.LayerName;
+import io.cairn.graph.name.NodeName;
+import io.cairn.shell.Shell;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The steps back to a plain file system on the source. No volume is shrunk or removed. */
+public record ProtectionUndo(Context context) {
+  private ProtectedStack stack() {
+    return ProtectedStack.of(context.cluster()).orElseThrow();
+  }
+
+  /** The reason why the protection cannot be undone now. */
+  public Optional<String> obstacle() {
+    if (ProtectedStack.of(context.cluster()).isEmpty()) {
+      return Optional.of("the file has no 'protect' that names a protected resource");
+    }
+    if (!context.observed().unreachable().isEmpty()) {
+      return Optional.of("both nodes are needed: " + context.observed().unreachable());
+    }
+    ResourceView view = stack().view(context);
+    if (!stack().isPlain()
+        || view.seen().stream().anyMatch(on -> on.facts().isDecidedByPacemaker())) {
+      return Optional.of("first reduce the cluster to " + ProtectedStack.PLAIN);
+    }
+    return switch (ProtectionStage.of(stack(), context)) {
+      case NONE, UNTOUCHED -> Optional.of(stack().source() + " has no protection to undo");
+      case BEGUN, SWITCHING, UNDOING -> Optional.empty();
+      case SWITCHED, PROTECTED ->
+          hasLatestData(view)
+              ? Optional.empty()
+              : Optional.of(
+                  "%1$s must be primary, up to date and connected; see 'cairn status', then: cairn move %2$s %1$s"
+                      .formatted(stack().source(), stack().name()));
+    };
+  }
+
+  private boolean hasLatestData(ResourceView view) {
+    boolean isPeerEmpty = view.on(stack().peer()).filter(ResourceView.OnNode::isNew).isPresent();
+    return view.on(stack().source())
+        .filter(on -> on.isPrimary() && on.isUpToDate() && (on.isConnected() || isPeerEmpty))
+        .isPresent();
+  }
+
+  /** The peer goes first, so that it can never take over with stale data. */
+  public List<Step> steps() {
+    Step begin = begin().build();
+    Step peer = retirePeer().needs(Condition.done(begin)).build();
+    return List.of(
+        begin.also(Set.of(), Set.of(Condition.done(begin))),
+        peer.also(Set.of(), Set.of(Condition.done(peer))),
+        switchBack().needs(Condition.done(peer)).build());
+  }
+
+  /** The result, for the operator. */
+  public String result() {
+    return "%s is a plain file system on %s again. Any copy in %s on %s is no longer updated; remove it with lvremove."
+        .formatted(stack().mount(), stack().source(), peerDisk(), stack().peer());
+  }
+
+  private DevicePath peerDisk() {
+    return context.deviceBelow(stack().resource(), stack().peer());
+  }
+
+  private DrbdGuards guards() {
+    return stack().view(context).guards();
+  }
+
+  private Step.Builder begin() {
+    Step.Builder step =
+        Step.node("protect", "begin-undo", stack().source())
+            .mark(PlanSymbol.CHANGE)
+            .says("Record that the protection ends", "only this command can go on from here")
+            .guard(stack().holdsRecordedData());
+    if (!ProtectionStage.of(stack(), context).isPending()) {
+      step.guard(guards().isPrimary()).guard(guards().isUpToDateHere());
+      step.guard(
+          Guard.that(
+              "/etc/fstab still has the former line, after '" + stack().fstabPrefix() + "'",
+              stack().isRetired()));
+    }
+    return step.runs(
+        Command.script(": > %1$s/undoing\nsync --file-system %1$s".formatted(stack().record())));
+  }
+
+  private Step.Builder retirePeer() {
+    return Step.node("protect", "retire", stack().peer())
+        .mark(PlanSymbol.DESTROY)
+        .says("Remove " + stack().name() + " and its units", "the volume and the packages stay")
+        .guard(guards().isNotPrimary())
+        .runs(removal(stack().peer()))
+        .runs(
+            Command.script(
+                "[ ! -d %1$s ] || chattr -i -- %1$s".formatted(Shell.quote(stack().mount()))),
+            UnitCommands.RELOAD)
+        .check(guards().isDown());
+  }
+
+  private Step.Builder switchBack() {
+    ProtectedStack stack = stack();
+    return Step.node("protect", "switch-back", stack.source())
+        .mark(PlanSymbol.CHANGE)
+        .effect(Effect.DISRUPTIVE)
+        .says(
+            "Stop the services, mount %s without DRBD, and start them again"
+                .formatted(stack.mount()),
+            "its fstab line and its label are restored")
+        .guard(stack.holdsRecordedData())
+        .runs(
+            stack.functions(),
+            Command.script(
+                ProtectedStack.script("switch-back.sh")
+                    .withShell("removeResource", ProtectedStack.shell(removal(stack.source())))
+                    .with("mountUnit", Units.mount(stack.mount()))
+                    .text()))
+        .runs(Guard.isMounted(stack.mount(), stack.disk()).test())
+        .runs(
+            Command.script(
+                """
+            LVM_SUPPRESS_FD_WARNINGS=1 lvchange --deltag %s -- "$disk"
+            sync --file-system /etc/systemd/system
+            rm -rf "$record~"
+            mv "$record" "$record~"
+            rm -r "$record~"
+            sync --file-system /var/lib/cairn"""
+                    .formatted(Shell.quote(stack.tag()))));
+  }
+
+  /** Works on whatever part exists, and stops no service that runs without DRBD. */
+  private List<Command> removal(NodeName node) {
+    LayerName name = stack().name();
+    List<Command> commands = new ArrayList<>();
+    commands.add(
+        Command.script(
+            ProtectedStack.script("remove-resource.sh")
+                .withShell(
+                    "units",
+                    Shell.join(
+                        List.of(
+                            DrbdPaths.bootUnit(name),
+                            DrbdPaths.target(name),
+                            DrbdPaths.primaryUnit(name),
+                            DrbdPaths.upUnit(name))))
+                .with("resource", name)
+                .with("file", DrbdPaths.resource(name))
+                .with("mountUnit", Units.path(Units.mount(stack().mount())))
+                .withShell(
+                    "state",
+                    Shell.join(
+                        List.of(
+                            Units.holderMark(name),
+                            DrbdPaths.secret(name),
+                            DrbdPaths.roles(name),
+                            DrbdPaths.oldMark(name),
+                            DrbdPaths.changed(name),
+                            DrbdPaths.growing(name))))
+                .text()));
+    stack()
+        .services()
+        .forEach(
+            service ->
+                commands.addAll(new InstalledService(service, context.cluster()).release(node)));
+    commands.add(Command.exec("sync", "--file-system", "/etc/systemd/system", "/var/lib"));
+    return commands;
+  }
+}

@@ -1,0 +1,63 @@
+package io.cairn.protect;
+
+import io.cairn.engine.service.InstalledService;
+import io.cairn.engine.step.Command;
+import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.ManagedFile;
+import io.cairn.engine.step.PlanSymbol;
+import io.cairn.engine.step.Step;
+import io.cairn.graph.Layer;
+import io.cairn.shell.Shell;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The steps that make the peer able to run the source's services. They only read the source. */
+record ServiceCopy(ProtectedStack stack) {
+  List<Step> steps() {
+    Stream<Step.Builder> steps =
+        Stream.concat(Stream.of(accounts()), stack.services().stream().map(this::configuration));
+    List<Condition> installed =
+        stack.services().stream()
+            .map(service -> Condition.ready(service.name(), stack.peer()))
+            .toList();
+    return steps.map(step -> step.mark(PlanSymbol.CHANGE).needs(installed).build()).toList();
+  }
+
+  private Step.Builder accounts() {
+    return Step.node("protect", "compare", stack.peer())
+        .says(
+            "Check that user IDs and locales are those of " + stack.source(),
+            "the services need them after a failover")
+        .carries(
+            stack.source(),
+            Command.script(
+                "find %s -xdev -maxdepth 2 -printf 'passwd %%u %%U\\ngroup %%g %%G\\n' | sort -u\nlocale -a | sed 's/^/locale /'"
+                    .formatted(Shell.quote(stack.mount()))),
+            Command.script(ProtectedStack.script("compare-accounts.sh").text()));
+  }
+
+  private Step.Builder configuration(Layer.Service service) {
+    String places = Shell.join(new InstalledService(service, stack.cluster()).configuration());
+    String read =
+        """
+        archive=$(mktemp -p /run)
+        trap 'rm -f "$archive"' EXIT
+        for place in %s; do [ ! -e "$place" ] || echo "${place#/}"; done |
+          tar --create --gzip --file "$archive" --directory / --exclude='*.service.d/cairn*' --exclude=protect-%s.conf --files-from -
+        base64 "$archive"
+        """
+            .formatted(places, stack.name());
+    return Step.layer(service.name(), "copy-configuration", stack.peer())
+        .says(
+            "Copy the configuration of " + service.unit() + " from " + stack.source(),
+            "this node's files are kept in " + ManagedFile.BACKUPS)
+        .carries(
+            stack.source(),
+            Command.script(read),
+            Command.script(
+                ProtectedStack.script("receive-configuration.sh")
+                    .with("backups", ManagedFile.BACKUPS)
+                    .withShell("places", places)
+                    .text()));
+  }
+}
