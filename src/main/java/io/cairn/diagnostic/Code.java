@@ -318,6 +318,7 @@ public enum Code implements MessageCode {
   PROTECT_REFUSED("PROTECT-02", "File system cannot be protected"),
   PROTECT_NOT_YET("PROTECT-03", "Data is not yet protected"),
   PROTECT_UNFINISHED("PROTECT-04", "Protection is not finished"),
+  PROTECT_FSTAB("PROTECT-05", "A protected file system is in fstab"),
 
   RAID_UNREADABLE("RAID-01", "Arrays could not be read"),
   RAID_OTHER_MEMBERS("RAID-02", "An array of that name has other members"),

@@ -92,7 +92,7 @@ public record MountInspection(String mount, NodeFacts facts) {
     if (values("inspected").isEmpty()) {
       return List.of(mount + " could not be inspected");
     }
-    List<String> found = new ArrayList<>(values("obstacle"));
+    List<String> found = new ArrayList<>(values("obstacle").stream().distinct().toList());
     pathObstacle(mount).ifPresent(found::add);
     if (values("source").isEmpty()) {
       return found;

@@ -15,6 +15,7 @@ import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The engine for the key {@code protect}; owns no layer. */
 public final class ProtectionEngine implements HandOver {
@@ -115,6 +116,28 @@ public final class ProtectionEngine implements HandOver {
 
   @Override
   public List<NodeState> nodeStates(Context context) {
+    return Stream.concat(unprotected(context).stream(), restoredFstab(context).stream()).toList();
+  }
+
+  private List<NodeState> restoredFstab(Context context) {
+    if (stage(context) == ProtectionStage.NONE
+        || isPending(context)
+        || !ProtectionStage.isInFstab(stack(context), context)) {
+      return List.of();
+    }
+    ProtectedStack stack = stack(context);
+    Finding finding =
+        Finding.warning(Code.PROTECT_FSTAB)
+            .at(Location.on(stack.source(), "/etc/fstab"))
+            .saw("a line for " + stack.mount() + " or " + stack.disk(), "")
+            .because(
+                "The next boot may fail, and 'mount -a' could write to the backing device beside DRBD.",
+                "Remove the line, also from your configuration management.");
+    return List.of(
+        new NodeState(stack.source(), "fstab", Health.DEGRADED, "bypasses DRBD", List.of(finding)));
+  }
+
+  private List<NodeState> unprotected(Context context) {
     if (!isPending(context)
         && (stage(context) != ProtectionStage.SWITCHED || hasSecondReplica(context))) {
       return List.of();

@@ -31,8 +31,13 @@ enum ProtectionStage {
     return List.of(
         new Probe(
             PROBE,
-            "! %1$s || echo retired\n[ ! -d %2$s ] || ls %2$s"
-                .formatted(isRetired, stack.record())),
+            """
+            ! %1$s || echo retired
+            findmnt --fstab --noheadings --raw --output SOURCE,TARGET | while read -r from target; do
+              [ "${target%%/}" != %3$s ] && [ "$(readlink -f -- "$from")" != "$(readlink -m %4$s)" ] || echo fstab
+            done
+            [ ! -d %2$s ] || ls %2$s"""
+                .formatted(isRetired, stack.record(), Shell.quote(stack.mount()), stack.disk())),
         Probe.file(stack.record() + "/bytes"),
         MountInspection.probe(
             stack.mount(),
@@ -69,7 +74,7 @@ enum ProtectionStage {
     if (markers.contains("switched")) {
       return markers.contains("protected") ? PROTECTED : SWITCHED;
     }
-    return markers.contains("retired") ? SWITCHING : BEGUN;
+    return markers.contains("retired") || markers.contains("switching") ? SWITCHING : BEGUN;
   }
 
   /** Whether the engines cannot plan the server's layers on their own. */
@@ -78,5 +83,12 @@ enum ProtectionStage {
       case UNTOUCHED, BEGUN, SWITCHING, UNDOING -> true;
       case NONE, SWITCHED, PROTECTED -> false;
     };
+  }
+
+  /** Whether the source's fstab has an active line for the mount point or the backing device. */
+  static boolean isInFstab(ProtectedStack stack, Context context) {
+    return context.facts(stack.source()).flatMap(facts -> facts.reply(PROBE)).stream()
+        .flatMap(reply -> reply.out().lines())
+        .anyMatch("fstab"::equals);
   }
 }

@@ -33,7 +33,7 @@ public record ProtectionUndo(Context context) {
     if (ProtectedStack.of(context.cluster()).isEmpty()) {
       return Optional.of("the file has no 'protect' that names a protected resource");
     }
-    if (!context.observed().unreachable().isEmpty()) {
+    if (!context.observed().unreachable().isEmpty() && !isPending()) {
       return Optional.of("both nodes are needed: " + context.observed().unreachable());
     }
     ResourceView view = stack().view(context);
@@ -53,15 +53,29 @@ public record ProtectionUndo(Context context) {
     };
   }
 
+  /** Then the peer has no data yet, or has been retired. */
+  private boolean isPending() {
+    return ProtectionStage.of(stack(), context).isPending();
+  }
+
+  private boolean isPeerReachable() {
+    return context.facts(stack().peer()).isPresent();
+  }
+
+  /** The peer is down after an interrupted undo. Its volume is never written to. */
   private boolean hasLatestData(ResourceView view) {
-    boolean isPeerEmpty = view.on(stack().peer()).filter(ResourceView.OnNode::isNew).isPresent();
+    boolean isPeerOut =
+        view.on(stack().peer()).filter(on -> on.isNew() || on.minor().isEmpty()).isPresent();
     return view.on(stack().source())
-        .filter(on -> on.isPrimary() && on.isUpToDate() && (on.isConnected() || isPeerEmpty))
+        .filter(on -> on.isPrimary() && on.isUpToDate() && (on.isConnected() || isPeerOut))
         .isPresent();
   }
 
   /** The peer goes first, so that it can never take over with stale data. */
   public List<Step> steps() {
+    if (!isPeerReachable()) {
+      return List.of(switchBack().build());
+    }
     Step begin = begin().build();
     Step peer = retirePeer().needs(Condition.done(begin)).build();
     return List.of(
@@ -73,7 +87,10 @@ public record ProtectionUndo(Context context) {
   /** The result, for the operator. */
   public String result() {
     return "%s is a plain file system on %s again. Any copy in %s on %s is no longer updated; remove it with lvremove."
-        .formatted(stack().mount(), stack().source(), peerDisk(), stack().peer());
+            .formatted(stack().mount(), stack().source(), peerDisk(), stack().peer())
+        + (isPeerReachable()
+            ? ""
+            : " That server did not answer, and may still have the resource's configuration.");
   }
 
   private DevicePath peerDisk() {
@@ -85,20 +102,24 @@ public record ProtectionUndo(Context context) {
   }
 
   private Step.Builder begin() {
+    return onSource("begin-undo")
+        .says("Check that only the services use " + stack().mount(), "it must be unmounted")
+        .runs(stack().functions(), Command.script("! is_retired || refuse_other_users"));
+  }
+
+  private Step.Builder onSource(String verb) {
     Step.Builder step =
-        Step.node("protect", "begin-undo", stack().source())
+        Step.node("protect", verb, stack().source())
             .mark(PlanSymbol.CHANGE)
-            .says("Record that the protection ends", "only this command can go on from here")
             .guard(stack().holdsRecordedData());
-    if (!ProtectionStage.of(stack(), context).isPending()) {
+    if (!isPending()) {
       step.guard(guards().isPrimary()).guard(guards().isUpToDateHere());
       step.guard(
           Guard.that(
               "/etc/fstab still has the former line, after '" + stack().fstabPrefix() + "'",
               stack().isRetired()));
     }
-    return step.runs(
-        Command.script(": > %1$s/undoing\nsync --file-system %1$s".formatted(stack().record())));
+    return step;
   }
 
   private Step.Builder retirePeer() {
@@ -116,19 +137,18 @@ public record ProtectionUndo(Context context) {
 
   private Step.Builder switchBack() {
     ProtectedStack stack = stack();
-    return Step.node("protect", "switch-back", stack.source())
-        .mark(PlanSymbol.CHANGE)
+    return onSource("switch-back")
         .effect(Effect.DISRUPTIVE)
         .says(
             "Stop the services, mount %s without DRBD, and start them again"
                 .formatted(stack.mount()),
             "its fstab line and its label are restored")
-        .guard(stack.holdsRecordedData())
         .runs(
             stack.functions(),
             Command.script(
                 ProtectedStack.script("switch-back.sh")
                     .withShell("removeResource", ProtectedStack.shell(removal(stack.source())))
+                    .with("device", context.device(stack.resource(), stack.source()))
                     .with("mountUnit", Units.mount(stack.mount()))
                     .text()))
         .runs(Guard.isMounted(stack.mount(), stack.disk()).test())

@@ -35,10 +35,10 @@ inspect_fstab() {
   [ ! -e "/etc/systemd/system/$mount_unit" ] || obstacle "it has the unit file /etc/systemd/system/$mount_unit"
 }
 
-## Such as PostgreSQL's pg_wal, and its tablespaces in pg_tblspc.
+## inspect_links DIRECTORY: such as PostgreSQL's pg_wal, and its tablespaces in pg_tblspc.
 inspect_links() {
-  find "$mount" -xdev -maxdepth 4 -type l -xtype d | while read -r link; do
-    case $(readlink -f "$link")/ in "$mount"/* | /usr/* | /etc/*) ;; *) obstacle "$link leads to data that would not be replicated" ;; esac
+  find "$1" -xdev -maxdepth 4 -type l -xtype d | while read -r link; do
+    case $(readlink -f "$link")/ in "$mount"/* | /usr/share/* | /usr/lib/* | /etc/*) ;; *) obstacle "$link leads to data that would not be replicated" ;; esac
   done
 }
 
@@ -76,8 +76,11 @@ inspect_services() {
       *) echo "service $service $package" ;;
     esac
     [ "$service" != postgresql.service ] || pg_lsclusters --no-header | while read -r version name port state _ data _; do
+      ## postgresql.service starts only the clusters whose start.conf says "auto" (pg_createcluster(1))
+      [ "$state" = down ] || ! grep -q -s -E '^[[:space:]]*(manual|disabled)' "/etc/postgresql/$version/$name/start.conf" ||
+        obstacle "write 'auto' in /etc/postgresql/$version/$name/start.conf"
       case $data/ in
-        "$mount"/*) [ "$state" = down ] || echo "postgresql $port" ;;
+        "$mount"/*) inspect_links "$data"; [ "$state" = down ] || echo "postgresql $port" ;;
         *) obstacle "the PostgreSQL cluster $version/$name has its data in $data" ;;
       esac
     done
@@ -91,7 +94,7 @@ if source=$(column SOURCE); then
   echo "format $(column FSTYPE)"
   inspect_mounts
   inspect_fstab
-  inspect_links
+  inspect_links "$mount"
   inspect_services
 else
   obstacle "$mount is not a mount point; the data needs a file system of its own"

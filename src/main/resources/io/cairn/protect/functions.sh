@@ -21,7 +21,11 @@ retire_fstab() {
     '$1 !~ /^#/ && ($2 == mount || $2 == mount "/") { printf "%s", prefix } { print }' /etc/fstab
 }
 
-restore_fstab() { replace /etc/fstab sed "s/^$retired//" /etc/fstab; }
+# Only the first line: any other was added while the volume was under DRBD.
+restore_fstab() { replace /etc/fstab sed -e "0,/^$retired/s///" -e "/^$retired/d" /etc/fstab; }
+
+# An administrator may have restored the line after an interruption, but not the label.
+keep_fstab_retired() { [ ! -e "$record/switching" ] || retire_fstab; }
 
 # The services, the units that are part of them, and their sockets and timers.
 all_units() {
@@ -36,6 +40,16 @@ running_units() { for unit in $(all_units); do ! systemctl --quiet is-active -- 
 require_mount() {
   for unit in $(all_units | grep '\.service$'); do
     replace "/etc/systemd/system/$unit.d/protect-$resource.conf" printf '[Unit]\nAssertPathIsMountPoint=%s\n' "$mount"
+  done
+}
+
+# Saves a stop that would be in vain.
+refuse_other_users() {
+  mountpoint --quiet -- "$mount" || return 0
+  own=$(all_units | sed 's,^,/,')
+  for pid in $(find /proc/[0-9]*/cwd /proc/[0-9]*/fd -maxdepth 1 \( -lname "$mount" -o -lname "$mount/*" \) 2> /dev/null | cut -d / -f 3 | sort -u); do
+    { group=$(cat "/proc/$pid/cgroup") && name=$(cat "/proc/$pid/comm"); } 2> /dev/null || continue
+    printf '%s\n' "$group" | grep -q -F -e "$own" || refuse "$mount is in use by $name (PID $pid). No service was stopped."
   done
 }
 
@@ -100,6 +114,7 @@ write_record() {
   [ ! -e "$record/uuid" ] || return 0
   replace "$record/label" echo "$(tag_of LABEL)"
   replace "$record/bytes" blockdev --getsize64 "$disk"
+  replace "$record/units" all_units
   replace "$record/running" running_units
   replace "$record/enabled" echo "$(for unit in $(all_units); do [ "$(systemctl is-enabled -- "$unit")" != enabled ] || echo "$unit"; done)"
   replace "$record/uuid" tag_of UUID

@@ -1,15 +1,20 @@
 ## Step: mounts the file system from its volume again. The fstab line returns only when DRBD cannot start any more.
-## Inputs: disk mount record resource
+## Inputs: disk mount record resource services
+keep_fstab_retired
 if is_retired; then
-  require_mount
   stop_and_unmount
+  ! grep -q -s -F -e " "@device@" " /proc/[0-9]*/mountinfo || resume "$mount is still mounted, perhaps in the mount namespace of a container"
+  require_mount
 fi
+# The peer cannot take over any more, so from here on this server can finish alone.
+replace "$record/undoing" true
 @removeResource@
 if is_retired; then
   is_closed || refuse "$disk is still open"
   wipefs --quiet --all --types drbd -- "$disk"
   relabel "$(cat "$record/label")"
   chattr -i -- "$mount"
+  rm -f "$record/switching"
   restore_fstab
 fi
 xargs --no-run-if-empty systemctl enable --quiet --no-reload -- < "$record/enabled"
@@ -21,4 +26,8 @@ systemctl start -- @mountUnit@
 for unit in $(cat "$record/running"); do
   # an upgrade may have removed an instance since
   ! all_units | grep -q -x -F -e "$unit" || systemctl start -- "$unit"
+done
+# services that were added to the cluster file later
+for unit in $services; do
+  grep -q -x -F -e "$unit" "$record/units" || systemctl enable --quiet --now -- "$unit"
 done

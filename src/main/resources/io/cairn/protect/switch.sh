@@ -1,6 +1,8 @@
 ## Step: puts the file system under DRBD. Until the marker "switched" exists, the resource has never
 ## been connected or mounted, so an interrupted run begins again.
 ## Inputs: disk mount record resource
+refuse_other_users
+keep_fstab_retired
 progress 'stopping the services'
 stop_and_unmount
 if is_retired; then
@@ -12,6 +14,7 @@ ends_before @usable@ || resume "The file system reaches into the space for DRBD'
 # first: a boot would fail on this line once the volume has another label or a second signature
 retire_fstab
 is_retired || resume "/etc/fstab has no line for $mount"
+replace "$record/switching" true
 chattr +i -- "$mount"
 relabel @label@
 
