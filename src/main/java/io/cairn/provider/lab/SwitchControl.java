@@ -1,5 +1,6 @@
 package io.cairn.provider.lab;
 
+import io.cairn.graph.net.IpAddress;
 import io.cairn.provider.lab.local.Directories;
 import io.cairn.provider.lab.local.LabFailure;
 import io.cairn.provider.lab.local.Processes;
@@ -34,7 +35,12 @@ record SwitchControl(LabDirectory directory) {
     for (LabVmSpec vm : vms) {
       for (LabVmSpec.Card nic : vm.cards()) {
         ports.add(
-            directory.sockets().resolve(vm.port(nic)) + " " + vm.name() + " " + nic.segment());
+            directory.sockets().resolve(vm.port(nic))
+                + " "
+                + vm.name()
+                + " "
+                + nic.segment()
+                + route(nic));
       }
     }
     Files.write(directory.switchPorts(), ports);
@@ -77,6 +83,15 @@ record SwitchControl(LabDirectory directory) {
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
         .map(entry -> Path.of(entry).toAbsolutePath().toString())
         .collect(Collectors.joining(File.pathSeparator));
+  }
+
+  private static String route(LabVmSpec.Card nic) {
+    return nic.gateway()
+        .filter(IpAddress::isIpv4)
+        .flatMap(
+            gateway ->
+                nic.address().map(own -> " %s %s %s".formatted(nic.mac(), own.address(), gateway)))
+        .orElse("");
   }
 
   /** Waits until the switch's ports and control socket exist. */

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -22,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 public final class LabSwitch {
   private final LinkTable links;
+  private final LabRouter router = new LabRouter();
   private final List<SwitchPort> ports = new CopyOnWriteArrayList<>();
   private final Map<NetworkAddress, SwitchPort> seen = new ConcurrentHashMap<>();
 
@@ -45,9 +47,19 @@ public final class LabSwitch {
     return port;
   }
 
+  /** Makes the IPv4 host on that port reachable from the networks of other gateways. */
+  public void route(SwitchPort port, String mac, String address, String gateway) {
+    router.attach(port, mac, address, gateway);
+  }
+
   private void forward(SwitchPort from, EthernetFrame frame) {
     if (!frame.isGroup(frame.source())) {
       seen.put(new NetworkAddress(from.network(), frame.source()), from);
+    }
+    Optional<LabRouter.Sent> routed = router.route(from, frame);
+    if (routed.isPresent()) {
+      deliver(from, routed.get().to(), routed.get().frame());
+      return;
     }
     SwitchPort known = seen.get(new NetworkAddress(from.network(), frame.destination()));
     if (known != null && !frame.isGroup(frame.destination())) {
@@ -62,9 +74,12 @@ public final class LabSwitch {
   }
 
   private void pass(SwitchPort from, SwitchPort to, EthernetFrame frame) {
-    if (from == to) {
-      return;
+    if (from != to) {
+      deliver(from, to, frame);
     }
+  }
+
+  private void deliver(SwitchPort from, SwitchPort to, EthernetFrame frame) {
     links
         .pass(from.node(), to.node(), frame.bytes().length)
         .ifPresent(after -> to.deliver(frame, after));
