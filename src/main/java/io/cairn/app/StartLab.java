@@ -13,6 +13,7 @@ import io.cairn.engine.node.NodeNeeds;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
+import io.cairn.graph.node.Tunnel;
 import io.cairn.host.SshOptions;
 import io.cairn.operate.Apply;
 import io.cairn.operate.ReleaseUpgrade;
@@ -71,7 +72,10 @@ public record StartLab(Invocation invocation) {
       packages.put(
           node,
           new NodePackages(
-              List.copyOf(needs.packages(cluster, node, debian)),
+              // the lab fetches this one itself
+              needs.packages(cluster, node, debian).stream()
+                  .filter(name -> !name.equals(Tunnel.PACKAGE))
+                  .toList(),
               NodeNeeds.servicePackages(cluster, node)));
     }
     return packages;

@@ -367,7 +367,13 @@ public enum Code implements MessageCode {
 
   UPS_FOREIGN("UPS-01", "NUT has a configuration that Cairn did not write"),
   UPS_UNWATCHED("UPS-02", "The node does not watch its UPS"),
-  UPS_BATTERY("UPS-03", "The UPS is on battery, or needs a new one");
+  UPS_BATTERY("UPS-03", "The UPS is on battery, or needs a new one"),
+
+  WG_DOWN("WG-01", "Tunnel is down, or not as declared"),
+  WG_PEER_SILENT("WG-02", "A node does not answer through the tunnel"),
+  WG_INTERFACE_TAKEN("WG-03", "The tunnel's name belongs to another interface"),
+  WG_ADDRESS_CHANGED("WG-04", "The address in a tunnel cannot be changed"),
+  WG_UNREADABLE("WG-05", "Tunnel state could not be read");
 
   private final String id;
   private final String title;

@@ -68,6 +68,11 @@ public enum ProblemCode implements MessageCode {
   NOT_IN_NETWORK("FILE-111", MEANING, "Node needs a network that it does not have"),
   // FILE-112 is retired, and must not be reused
   MTU_OF_SHARED_NIC("FILE-113", MEANING, "MTU on a NIC that two networks share"),
+  TUNNEL_ADDRESS("FILE-250", MEANING, "Node needs one address in the tunnel"),
+  TUNNEL_ENDPOINT("FILE-251", MEANING, "Node needs an address outside the tunnel"),
+  TUNNEL_UNSUPPORTED("FILE-252", MEANING, "Not supported with a WireGuard network"),
+  TUNNEL_BYPASSED("FILE-253", MEANING, "Replication to the third node would bypass the tunnel"),
+  TUNNEL_SHARES("FILE-254", MEANING, "Tunnel shares its interface or port"),
   BOND_MEMBER_IN_USE("FILE-130", MEANING, "Bond member has another use"),
   BOND_TWICE("FILE-131", MEANING, "Bond is declared twice"),
   LINK_NAME("FILE-132", MEANING, "Interface name does not suit a bond or VLAN"),

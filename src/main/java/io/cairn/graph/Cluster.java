@@ -202,6 +202,13 @@ public final class Cluster {
     return networks;
   }
 
+  /** The WireGuard networks of that node. */
+  public List<Network> tunnelsOn(NodeName node) {
+    return networks.values().stream()
+        .filter(network -> network.tunnel().isPresent() && network.isOn(node))
+        .toList();
+  }
+
   public SequencedMap<LayerName, Layer> layers() {
     return layers;
   }

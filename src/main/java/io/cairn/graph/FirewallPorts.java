@@ -3,6 +3,7 @@ package io.cairn.graph;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
+import io.cairn.graph.node.Node;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -85,7 +86,7 @@ public record FirewallPorts(
     List<Subnet> from =
         nodes.stream()
             .distinct()
-            .flatMap(node -> cluster.node(node).addresses().stream())
+            .flatMap(node -> addresses(cluster.node(node), cluster))
             .distinct()
             .map(Subnet::host)
             .toList();
@@ -93,6 +94,12 @@ public record FirewallPorts(
       throw new IllegalArgumentException("no address of " + nodes + " is known");
     }
     return new FirewallPorts(what, transport, first, last, from);
+  }
+
+  private static Stream<IpAddress> addresses(Node node, Cluster cluster) {
+    return Stream.concat(
+        node.addresses().stream(),
+        cluster.tunnelsOn(node.name()).stream().flatMap(tunnel -> tunnel.addressOf(node).stream()));
   }
 
   /** This rule with one more source. */

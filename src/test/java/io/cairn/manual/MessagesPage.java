@@ -43,6 +43,7 @@ final class MessagesPage {
           Map.entry("LVM", "volume groups, volumes, pools, caches"),
           Map.entry("LXC", "containers"),
           Map.entry("NET", "networks"),
+          Map.entry("WG", "WireGuard networks"),
           Map.entry("NOTIFY", "alerts"),
           Map.entry("TIMER", "scheduled jobs"),
           Map.entry("PROTECT", "a running server that becomes a pair"),

@@ -24,6 +24,7 @@ import io.cairn.engine.raid.RaidEngine;
 import io.cairn.engine.service.ServiceEngine;
 import io.cairn.engine.timer.TimerEngine;
 import io.cairn.engine.ups.UpsEngine;
+import io.cairn.engine.wireguard.WireGuardEngine;
 import io.cairn.handover.HandOverEngine;
 import io.cairn.operate.UpdateSnapshots;
 import io.cairn.protect.ProtectionEngine;
@@ -39,6 +40,7 @@ public final class AllEngines {
             List.of(
                 new NetworkEngine(),
                 new FirewallEngine(),
+                new WireGuardEngine(),
                 new ExistingPartitions(),
                 new ExistingArrays(),
                 new ExistingVolumes(),

@@ -78,13 +78,17 @@ public record Draft(
         .findFirst();
   }
 
-  /** The node's {@link #ownAddresses}, then those of an instance's other ports. */
+  /** The node's {@link #ownAddresses}, then those of an instance's other ports and of tunnels. */
   public List<IpAddress> addresses(String node) {
     Optional<Value.Fields> fields = Optional.ofNullable(nodes.get(node));
     List<IpAddress> own = fields.map(Draft::ownAddresses).orElse(List.of());
     Stream<IpAddress> ports =
         fields.stream().flatMap(instance -> InstanceDefaults.portAddresses(instance).stream());
-    return Stream.concat(own.stream(), ports.filter(port -> !own.contains(port))).toList();
+    Stream<IpAddress> tunnels =
+        DraftTunnel.all(this).stream().flatMap(tunnel -> tunnel.address(node).stream());
+    return Stream.concat(
+            own.stream(), Stream.concat(ports, tunnels).filter(other -> !own.contains(other)))
+        .toList();
   }
 
   /** The node's replication address, then its SSH address. */

@@ -66,8 +66,8 @@ public final class DrbdGrammar {
                       "address",
                       new Shape.Text(TextRule.ADDRESS),
                       "none; required with three nodes",
-                      "With three nodes: the floating IP in the replication network that the third node connects to. It follows the"
-                          + " primary of the first two nodes.",
+                      "With three nodes: the floating IP that the third node connects to. It follows the primary of the first two nodes."
+                          + " It is in the replication network, in a WireGuard network, or in a network to which the third node is routed.",
                       "10.1.1.30"),
                   Key.optional(
                       "protocol",

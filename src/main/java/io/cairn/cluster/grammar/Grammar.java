@@ -210,7 +210,8 @@ public final class Grammar {
               new Shape.Count(1280, 9216),
               "left as it is",
               "The MTU of the NIC, bond, VLAN and bridge, in bytes. Every switch between the nodes must carry it.",
-              "9000"));
+              "9000"),
+          TunnelGrammar.KEY);
 
   public static final Form LAB =
       Form.of(

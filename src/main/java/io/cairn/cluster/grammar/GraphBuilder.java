@@ -249,7 +249,8 @@ public final class GraphBuilder {
         network.word("mtu").map(word -> Integer.valueOf(word.text())),
         said.namesNodes() ? nics : Map.of(),
         said.vlan(),
-        bonds(said));
+        bonds(said),
+        DraftTunnel.of(draft, name.text()).map(DraftTunnel::build));
   }
 
   /** One network declares a bond for all that name the same interface. */

@@ -4,8 +4,10 @@ import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
+import io.cairn.graph.name.NetworkName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
+import io.cairn.graph.node.Network;
 import io.cairn.graph.storage.DrbdOptions;
 import io.cairn.graph.storage.NearPair;
 import java.util.ArrayList;
@@ -51,7 +53,7 @@ public final class StackedResourceExpansion {
         } else {
           Layer.Drbd lower = lower(drbd, nodes.subList(0, 2));
           layers.put(lower.name(), lower);
-          layers.put(layer.name(), upper(drbd, nodes, lower.name(), address.get()));
+          layers.put(layer.name(), upper(drbd, plain, lower.name(), address.get()));
         }
       } else {
         layers.put(layer.name(), layer);
@@ -78,7 +80,7 @@ public final class StackedResourceExpansion {
         nodes,
         declared.prefer().or(lower::prefer).or(() -> Optional.of(nodes.getFirst())),
         declared.source(),
-        declared.network(),
+        siteLink(plain, nodes.getLast(), address).or(declared::network),
         declared.options(),
         Optional.of(new NearPair(lower.name(), address)));
   }
@@ -103,7 +105,8 @@ public final class StackedResourceExpansion {
   }
 
   private static Layer.Drbd upper(
-      Layer.Drbd declared, List<NodeName> nodes, LayerName lower, IpAddress address) {
+      Layer.Drbd declared, Cluster plain, LayerName lower, IpAddress address) {
+    List<NodeName> nodes = plain.nodesOf(declared);
     NodeName far = nodes.getLast();
     Map<NodeName, Below.Local> over = new LinkedHashMap<>();
     nodes.subList(0, 2).forEach(node -> over.put(node, new Below.OnLayer(lower)));
@@ -114,8 +117,17 @@ public final class StackedResourceExpansion {
         nodes,
         declared.prefer().or(() -> Optional.of(nodes.getFirst())),
         declared.source(),
-        declared.network(),
+        siteLink(plain, nodes.getLast(), address).or(declared::network),
         declared.options(),
         Optional.of(new NearPair(lower, address)));
+  }
+
+  /** The floating IP's network, if it is a tunnel, or if the third node is routed to it. */
+  private static Optional<NetworkName> siteLink(Cluster plain, NodeName far, IpAddress address) {
+    return plain.networks().values().stream()
+        .filter(network -> network.subnet().contains(address))
+        .filter(network -> network.tunnel().isPresent() || !network.isOn(far))
+        .map(Network::name)
+        .findFirst();
   }
 }

@@ -5,6 +5,7 @@ import io.cairn.cluster.grammar.FailoverGrammar;
 import io.cairn.cluster.grammar.Grammar;
 import io.cairn.cluster.grammar.LayerGrammar;
 import io.cairn.cluster.grammar.NotifyGrammar;
+import io.cairn.cluster.grammar.TunnelGrammar;
 import io.cairn.cluster.grammar.UpsGrammar;
 import java.util.stream.Collectors;
 
@@ -120,6 +121,8 @@ final class FilePage {
         + PageWriter.keys(FailoverGrammar.DEVICE)
         + "\n## A network\n\n"
         + PageWriter.keys(Grammar.NETWORK)
+        + "\nThe keys of `wireguard`:\n\n"
+        + PageWriter.keys(TunnelGrammar.WIREGUARD)
         + "\n## A layer\n\nA layer's `type` determines its keys:\n\n"
         + types()
         + "\n### Common keys\n\nThe page of each type says which of these keys it takes.\n\n"

@@ -1,6 +1,7 @@
 package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.Draft;
+import io.cairn.cluster.grammar.DraftTunnel;
 import io.cairn.cluster.grammar.InstanceDefaults;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.SourceSpan;
@@ -40,6 +41,13 @@ final class AddressChecks {
   private void node(String name, Value.Fields node) {
     node.word("ssh").ifPresent(word -> ssh(name, word));
     node.word("address").ifPresent(word -> own(name, node, word));
+    DraftTunnel.all(draft).stream()
+        .flatMap(tunnel -> tunnel.entry("address", name).stream())
+        .forEach(
+            word ->
+                claim(
+                    Draft.address(word).orElseThrow().toString(),
+                    new Owner("node '" + name + "'", word.at())));
   }
 
   /** The provider creates its primary network even if {@code networks} does not declare it. */

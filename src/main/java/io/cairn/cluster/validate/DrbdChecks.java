@@ -3,6 +3,7 @@ package io.cairn.cluster.validate;
 import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.DraftStack;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
+import io.cairn.cluster.grammar.StackedResourceSyntax;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.diagnostic.ProblemCode;
@@ -77,6 +78,15 @@ final class DrbdChecks {
     layer.value("on-congestion").ifPresent(value -> fallsBehind(layer, value, nodes));
     oneOf(layer, "prefer", nodes);
     oneOf(layer, "source", nodes);
+    Optional<SiteLink> site = SiteLink.of(draft, layer, nodes);
+    site.ifPresent(link -> link.check(draft, layer, problems));
+    // a lower resource that the file declares is checked as a layer of its own
+    if (site.isEmpty() || StackedResourceSyntax.of(draft, layer).isEmpty()) {
+      commonNetwork(name, layer, site.map(SiteLink::pair).orElse(nodes));
+    }
+  }
+
+  private void commonNetwork(String name, Value.Fields layer, List<String> nodes) {
     Optional<Value.Word> network = layer.word("network");
     if (network.isPresent()) {
       draft

@@ -66,6 +66,8 @@ final class NameChecks {
     network.words("nodes").ifPresent(words -> words.all().forEach(this::node));
     nodeKeys(network, "interface");
     network.fields("bond").ifPresent(bond -> nodeKeys(bond, "members"));
+    network.fields("wireguard").ifPresent(tunnel -> nodeKeys(tunnel, "address"));
+    network.fields("wireguard").ifPresent(tunnel -> nodeKeys(tunnel, "endpoint"));
   }
 
   private void nodeKeys(Value.Fields fields, String key) {

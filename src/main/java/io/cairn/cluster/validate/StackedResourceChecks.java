@@ -58,7 +58,9 @@ final class StackedResourceChecks {
             .map(StackedResourceSyntax::far)
             .orElse(nodes.get().getLast());
     layer.word("source").filter(source -> source.text().equals(far)).ifPresent(this::farSource);
-    network(layer, nodes.get())
+    SiteLink.of(draft, layer, nodes.get())
+        .map(SiteLink::network)
+        .or(() -> network(layer, nodes.get()))
         .ifPresent(
             network ->
                 draft

@@ -3,6 +3,7 @@ package io.cairn.cluster.validate;
 import io.cairn.cluster.compose.ComposeFile;
 import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.DraftStack;
+import io.cairn.cluster.grammar.DraftTunnel;
 import io.cairn.cluster.yaml.Problems;
 import java.util.Map;
 
@@ -24,6 +25,7 @@ public final class Validator {
     new SizeChecks(draft, stack, problems).run();
     new NetworkChecks(draft, problems).run();
     new NetworkNodeChecks(draft, stack, problems).run();
+    DraftTunnel.all(draft).forEach(tunnel -> new TunnelChecks(draft, tunnel, problems).run());
     new AddressChecks(draft, problems).run();
     new DrbdChecks(draft, stack, problems).run();
     new DrbdSettingChecks(draft, problems).run();

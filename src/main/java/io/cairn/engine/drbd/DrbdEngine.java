@@ -34,6 +34,7 @@ import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.drbd.state.Metadata;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
+import io.cairn.engine.drbd.state.ReplicationLink;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Command;
@@ -63,7 +64,10 @@ public final class DrbdEngine
 
   @Override
   public Requirements requirements(Layer layer, Cluster cluster) {
-    return new Requirements(List.of("drbd-utils"), List.of("drbd"));
+    boolean isRouted = new ReplicationLink(cluster, (Layer.Drbd) layer).isRouted();
+    return new Requirements(
+        isRouted ? List.of("drbd-utils", "iputils-arping") : List.of("drbd-utils"),
+        List.of("drbd"));
   }
 
   @Override

@@ -53,7 +53,7 @@ final class ChronyConfig {
       Map<NodeName, Span> own = new HashMap<>();
       for (Node node : cluster.nodes().values()) {
         int begin = all.length();
-        address(node).ifPresent(address -> all.append(line.formatted(address)));
+        address(node, cluster).ifPresent(address -> all.append(line.formatted(address)));
         own.put(node.name(), new Span(begin, all.length()));
       }
       return new Lines(all.toString(), Map.copyOf(own));
@@ -69,11 +69,17 @@ final class ChronyConfig {
   static List<IpAddress> peers(Cluster cluster, NodeName self) {
     return cluster.nodes().values().stream()
         .filter(node -> !node.name().equals(self))
-        .flatMap(node -> address(node).stream())
+        .flatMap(node -> address(node, cluster).stream())
         .toList();
   }
 
-  private static Optional<IpAddress> address(Node node) {
-    return node.address().or(() -> node.ssh().address());
+  /** A tunnel between all nodes comes first: the sites may have no other route to each other. */
+  private static Optional<IpAddress> address(Node node, Cluster cluster) {
+    return cluster.tunnelsOn(node.name()).stream()
+        .filter(tunnel -> cluster.nodes().keySet().stream().allMatch(tunnel::isOn))
+        .findFirst()
+        .flatMap(tunnel -> tunnel.addressOf(node))
+        .or(node::address)
+        .or(() -> node.ssh().address());
   }
 }

@@ -9,6 +9,7 @@ import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
+import io.cairn.graph.node.Tunnel;
 import io.cairn.graph.policy.Failover;
 import io.cairn.graph.policy.Notify;
 import java.util.List;
@@ -46,6 +47,9 @@ public record NodeNeeds(List<Engine> engines) {
     if (cluster.networks().values().stream()
         .anyMatch(network -> network.isOn(node) && network.bridge().isPresent())) {
       modules.add("bridge");
+    }
+    if (!cluster.tunnelsOn(node).isEmpty()) {
+      modules.addAll(List.of("vxlan", "wireguard"));
     }
     return modules;
   }
@@ -97,6 +101,9 @@ public record NodeNeeds(List<Engine> engines) {
         .ups()
         .filter(ups -> ups.node().equals(node))
         .ifPresent(_ -> packages.addAll(List.of("nut-server", "iputils-ping")));
+    if (!cluster.tunnelsOn(node).isEmpty()) {
+      packages.add(Tunnel.PACKAGE);
+    }
     if (cluster.firewall().isPresent()) {
       packages.add("nftables");
     }

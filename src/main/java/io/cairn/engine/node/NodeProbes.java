@@ -4,6 +4,7 @@ import io.cairn.engine.NotifyMarker;
 import io.cairn.engine.ReleaseMarker;
 import io.cairn.engine.Smart;
 import io.cairn.engine.TimerMarker;
+import io.cairn.engine.TunnelMarker;
 import io.cairn.engine.UpsMarker;
 import io.cairn.engine.fact.Distribution;
 import io.cairn.engine.fact.Probe;
@@ -41,6 +42,7 @@ final class NodeProbes {
                 Needrestart.PROBE,
                 NotifyMarker.SCRIPT,
                 UpsMarker.SCRIPT,
+                TunnelMarker.SCRIPT,
                 ReleaseMarker.SCRIPT,
                 TimerMarker.SCRIPT,
                 Smart.SCRIPT,

@@ -178,6 +178,7 @@ final class TimePlanner {
             Command.exec("systemctl", "restart", "--", "chrony.service"))
         .check(hasSources(ChronyConfig.peers(cluster, node)))
         .needs(NodeCondition.PACKAGES.on(node), NodeCondition.NETWORK.on(node))
+        .needs(Condition.tunnels(node, cluster))
         .provides(NodeCondition.TIME.on(node));
   }
 

@@ -96,6 +96,7 @@ record Daemons(Members members, NodeName node, NodeFacts facts) {
     members
         .witness()
         .ifPresent(witness -> step.needs(Qdevice.serves(witness), Qdevice.certified(node)));
+    step.needs(Condition.tunnels(node, members.cluster()));
     if (isOther) {
       step.guard(corosync().fitsTheLinks(node));
       members.nodes().forEach(each -> step.needs(NodeCondition.NETWORK.on(each)));

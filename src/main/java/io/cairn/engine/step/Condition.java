@@ -1,5 +1,6 @@
 package io.cairn.engine.step;
 
+import io.cairn.graph.Cluster;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -113,6 +114,11 @@ public final class Condition implements Comparable<Condition> {
    */
   public static Condition unmonitored(LayerName layer) {
     return ClusterCondition.NOT_MONITORED.of(layer);
+  }
+
+  /** The node's WireGuard networks are up; nothing for a node without one. */
+  public static List<Condition> tunnels(NodeName node, Cluster cluster) {
+    return cluster.tunnelsOn(node).isEmpty() ? List.of() : List.of(NodeCondition.TUNNELS.on(node));
   }
 
   /** The NIC has its declared name. */

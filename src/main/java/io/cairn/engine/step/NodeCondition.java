@@ -44,6 +44,11 @@ public enum NodeCondition {
   // network
   UNCONFIRMED_NETWORK("unconfirmed network set on %s"),
 
+  TUNNEL_KEY("own keys of WireGuard on %s"),
+  TUNNEL_PEER_KEYS("public keys of WireGuard on %s"),
+  TUNNELS_STARTED("tunnels started on %s"),
+  TUNNELS("tunnels set on %s"),
+
   // node
   CLOCK("clock set on %s"),
 

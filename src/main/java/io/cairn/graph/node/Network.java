@@ -23,6 +23,7 @@ import java.util.TreeMap;
  *     {@code device}
  * @param vlan the ID of its VLAN on those NICs; empty if its frames are untagged
  * @param bonds the nodes on which its NIC is a bond that Cairn creates
+ * @param tunnel set if Cairn creates its interface, over WireGuard
  */
 public record Network(
     NetworkName name,
@@ -34,7 +35,8 @@ public record Network(
     Optional<Integer> mtu,
     Map<NodeName, InterfaceName> devices,
     Optional<Integer> vlan,
-    Map<NodeName, Bond> bonds) {
+    Map<NodeName, Bond> bonds,
+    Optional<Tunnel> tunnel) {
   public Network {
     bonds = Collections.unmodifiableMap(new TreeMap<>(bonds));
     devices = Collections.unmodifiableMap(new TreeMap<>(devices));
@@ -57,7 +59,8 @@ public record Network(
         Optional.empty(),
         Map.of(),
         Optional.empty(),
-        Map.of());
+        Map.of(),
+        Optional.empty());
   }
 
   /** Whether that node has the network. */
@@ -94,8 +97,11 @@ public record Network(
     return bridge.orElseGet(() -> linkOn(node));
   }
 
-  /** The first of the node's {@link Node#addresses} that is in this network. */
+  /** The node's address in the tunnel, or the first of its {@link Node#addresses} in the subnet. */
   public Optional<IpAddress> addressOf(Node node) {
+    if (tunnel.isPresent()) {
+      return tunnel.get().end(node.name()).map(Tunnel.End::address);
+    }
     return node.addresses().stream()
         .filter(subnet::contains)
         .findFirst()

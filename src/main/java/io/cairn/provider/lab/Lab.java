@@ -85,6 +85,9 @@ public final class Lab {
       } else {
         removeAll();
         createOrEnd(release, vms, packages);
+        Parallel.run(
+            List.copyOf(cluster.nodes().keySet()),
+            node -> new TunnelNodes(places, directory, progress).prepare(cluster, node));
         Files.writeString(directory.description(), description);
       }
       new ComposeNodes(places, directory, progress).up(cluster);
@@ -216,6 +219,7 @@ public final class Lab {
       SavedState state = state(release, vm);
       new NewServer(directory, vm, state, progress).take();
       SshFiles.write(directory, directory.nodeNames());
+      new TunnelNodes(places, directory, progress).prepare(cluster, node);
       if (ComposeNodes.of(cluster).contains(node)) {
         new ComposeNodes(places, directory, progress).prepare(node);
       }

@@ -68,14 +68,20 @@ final class LabVmSpecs {
   }
 
   /**
-   * The declared networks. Without any, DRBD replicates over the SSH addresses, in the smallest
-   * subnet of at least the default size that contains them all.
+   * The declared networks other than tunnels. Without any, the nodes connect over the SSH
+   * addresses, in the smallest subnet of at least the default size that contains them all.
    */
   private static List<Network> networks(Cluster cluster) {
     List<IpAddress> peers =
-        cluster.nodes().values().stream().flatMap(node -> node.address().stream()).toList();
-    if (!cluster.networks().isEmpty() || peers.isEmpty()) {
-      return List.copyOf(cluster.networks().values());
+        cluster.nodes().values().stream()
+            .flatMap(
+                node ->
+                    (cluster.networks().isEmpty() ? node.address() : node.ssh().address()).stream())
+            .toList();
+    List<Network> wired =
+        cluster.networks().values().stream().filter(network -> network.tunnel().isEmpty()).toList();
+    if (!wired.isEmpty() || peers.isEmpty()) {
+      return wired;
     }
     IpAddress first = peers.getFirst();
     return IntStream.iterate(first.isIpv4() ? 24 : 64, prefix -> prefix > 0, prefix -> prefix - 1)

@@ -175,7 +175,9 @@ public sealed interface Fault {
           .filter(network -> hasLink(declared, network, cluster))
           .collect(
               Collectors.groupingBy(
-                  network -> network.deviceOn(node), LinkedHashMap::new, Collectors.toList()))
+                  network -> carrier(network, node, cluster).deviceOn(node),
+                  LinkedHashMap::new,
+                  Collectors.toList()))
           .forEach((nic, networks) -> faults.add(new Link(node, nic, networks)));
     }
     return faults;
@@ -191,5 +193,18 @@ public sealed interface Fault {
             || !cluster.bottomUpOn(node.name()).isEmpty()
             || node.addresses().isEmpty()
             || node.addresses().stream().anyMatch(network.subnet()::contains));
+  }
+
+  /** A tunnel fails with the network of its endpoint, if that is declared. */
+  private static Network carrier(Network network, NodeName node, Cluster cluster) {
+    return network
+        .tunnel()
+        .flatMap(tunnel -> tunnel.end(node))
+        .flatMap(
+            end ->
+                cluster.networks().values().stream()
+                    .filter(other -> other.isOn(node) && other.subnet().contains(end.endpoint()))
+                    .findFirst())
+        .orElse(network);
   }
 }

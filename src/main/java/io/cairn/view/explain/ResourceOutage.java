@@ -244,6 +244,7 @@ record ResourceOutage(Baseline baseline, PacemakerPrediction pacemaker, Layer.Dr
   private boolean replicatesOver(Fault.Link link, Layer.Drbd member) {
     return member
         .network()
+        .filter(name -> cluster().network(name).isOn(link.node()))
         .map(link::carries)
         .orElseGet(() -> cluster().node(link.node()).address().filter(link::carries).isPresent());
   }

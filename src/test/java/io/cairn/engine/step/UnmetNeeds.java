@@ -121,6 +121,9 @@ public record UnmetNeeds(List<Step> steps, Context context) {
       case FENCE_PASSWORDS -> plansNo("pacemaker/carry-password-.*", node);
       case PACEMAKER_UP -> plansNo("pacemaker/prepare", node);
       case UNCONFIRMED_NETWORK -> plansNo("network/change", node);
+      case TUNNEL_KEY -> plansNo("wireguard/key-.*", node);
+      case TUNNEL_PEER_KEYS -> plansNo("wireguard/carry-.*", node);
+      case TUNNELS_STARTED, TUNNELS -> plansNo("wireguard/(change|start)-.*", node);
       case UNCONFIRMED_FIREWALL -> plansNo("firewall/change", node);
       case CERTIFICATE_REQUESTED, CERTIFICATE_ISSUED -> NEVER_HOLDS;
       case NEW_CONNECTION -> true; // the runner establishes it

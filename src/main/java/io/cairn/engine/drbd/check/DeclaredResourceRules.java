@@ -29,6 +29,7 @@ public final class DeclaredResourceRules {
       findings.addAll(addresses(resource, cluster));
       rate(resource, cluster).ifPresent(findings::add);
       name(resource).ifPresent(findings::add);
+      new WanRules(new ReplicationLink(cluster, resource)).exposed().ifPresent(findings::add);
     }
     findings.addAll(GroupRules.schedules(cluster));
     return List.copyOf(findings);

@@ -57,7 +57,8 @@ public final class DrbdRules {
         .forEach(
             view ->
                 findings.addAll(
-                    new WanRules(new ReplicationLink(context.cluster(), view.declared())).all()));
+                    new WanRules(new ReplicationLink(context.cluster(), view.declared()))
+                        .atCreation()));
     // a finding shared by both resources of a stack is reported once
     return findings.stream().distinct().toList();
   }

@@ -17,18 +17,31 @@ record WanRules(ReplicationLink link) {
     return Stream.concat(unencrypted().stream(), synchronous().stream()).toList();
   }
 
+  /** All but {@link #exposed}, which every plan has already. */
+  List<Finding> atCreation() {
+    return all().stream().filter(note -> !exposed().equals(Optional.of(note))).toList();
+  }
+
+  /** The note on a public address. Unlike the others, {@code check} shows it too. */
+  Optional<Finding> exposed() {
+    return unencrypted().filter(_ -> publicAddress().isPresent());
+  }
+
+  private Optional<IpAddress> publicAddress() {
+    return nodes().stream()
+        .flatMap(node -> link.address(node).stream())
+        .filter(address -> !address.isPrivate() && !address.value().isLinkLocalAddress())
+        .findFirst();
+  }
+
   private List<NodeName> nodes() {
     return link.cluster().nodesOf(link.resource());
   }
 
   /** DRBD 8.4 has no TLS; {@code cram-hmac-alg} authenticates the peer only (drbd.conf-8.4(5)). */
   private Optional<Finding> unencrypted() {
-    Optional<IpAddress> exposed =
-        nodes().stream()
-            .flatMap(node -> link.address(node).stream())
-            .filter(address -> !address.isPrivate() && !address.value().isLinkLocalAddress())
-            .findFirst();
-    if (exposed.isEmpty() && link.kind() == DrbdOptions.Link.LAN) {
+    Optional<IpAddress> exposed = publicAddress();
+    if (link.isEncrypted() || (exposed.isEmpty() && link.kind() == DrbdOptions.Link.LAN)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -39,7 +52,7 @@ record WanRules(ReplicationLink link) {
                 "a private link, or a tunnel")
             .because(
                 "DRBD authenticates its peer, but anyone on the path can read and change the replicated data.",
-                "If the link crosses a network that you do not trust, set up WireGuard or IPsec, and give each node its 'address' in the tunnel."));
+                "If the link crosses a network that you do not trust, replicate over a network with 'wireguard', or over a VPN of your own."));
   }
 
   private Optional<Finding> synchronous() {

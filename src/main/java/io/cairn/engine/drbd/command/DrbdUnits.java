@@ -123,7 +123,7 @@ public final class DrbdUnits {
                     Type=oneshot
                     RemainAfterExit=yes
                     ExecStartPre=/sbin/ip address replace @floatingIp@
-                    ExecStartPre=-/sbin/ip neighbour flush to @drAddress@ dev @interface@
+                    @announce@ExecStartPre=-/sbin/ip neighbour flush to @drAddress@ dev @interface@
                     ExecStartPre=-/bin/ping -q -c 1 -W 2 -I @sourceAddress@ @drAddress@
                     ExecStart=/bin/sh @script@ up @resource@
                     ExecReload=/bin/sh @script@ up @resource@
@@ -138,9 +138,16 @@ public final class DrbdUnits {
                 .withShell("floatingIp", ReplicationLink.stackedAddress(resource, node, cluster))
                 .withShell("drAddress", link.address(far).orElseThrow())
                 .withShell("interface", device)
+                .withShell("announce", link.isRouted() ? announce(resource, device) : "")
                 .withShell("sourceAddress", resource.pair().orElseThrow().address())
                 .text()
             + AGAIN);
+  }
+
+  /** A router learns the new MAC address from a gratuitous ARP request (RFC 5227, section 3). */
+  private static String announce(Layer.Drbd resource, InterfaceName device) {
+    return "ExecStartPre=-/usr/bin/env arping -U -q -c 2 -I %s %s\n"
+        .formatted(device, resource.pair().orElseThrow().address());
   }
 
   // Waits indefinitely, so the boot does not wait for it. It also waits for the resource to come

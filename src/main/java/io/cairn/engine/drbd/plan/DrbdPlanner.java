@@ -177,6 +177,7 @@ public final class DrbdPlanner {
     }
     return step.says(intent, why)
         .needs(NodeCondition.PACKAGES.on(node), NodeCondition.NETWORK.on(node))
+        .needs(Condition.tunnels(node, context.cluster()))
         .needs(NodeCondition.HOSTS.on(node), NodeSetup.done(node), NodeSetup.commonReplaced(node))
         .needs(context.belowReady(view.declared(), node))
         .needs(view.lowerActive(node))

@@ -227,6 +227,7 @@ final class ResourceSetup {
             .check(view.guards().isReadAsMeant())
             // drbdadm refuses a file whose address the node does not have
             .needs(NodeCondition.PACKAGES.on(node), NodeCondition.NETWORK.on(node))
+            .needs(Condition.tunnels(node, context.cluster()))
             .needs(NodeSetup.done(node))
             .needs(
                 context.cluster().nodesOf(view.declared()).stream()

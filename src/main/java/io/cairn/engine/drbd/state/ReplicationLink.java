@@ -31,7 +31,9 @@ public record ReplicationLink(Cluster cluster, Layer.Drbd resource) {
     Node declared = cluster.node(node);
     return resource
         .network()
-        .map(name -> cluster.network(name).addressOf(declared))
+        .map(cluster::network)
+        .filter(network -> network.isOn(node))
+        .map(network -> network.addressOf(declared))
         .orElseGet(declared::address);
   }
 
@@ -52,6 +54,19 @@ public record ReplicationLink(Cluster cluster, Layer.Drbd resource) {
                                             .filter(network.subnet()::contains)
                                             .isPresent()))
                     .findFirst());
+  }
+
+  /** Whether the third node is outside the floating IP's network. */
+  public boolean isRouted() {
+    return resource.pair().isPresent()
+        && network()
+            .filter(network -> !cluster.nodesOf(resource).stream().allMatch(network::isOn))
+            .isPresent();
+  }
+
+  /** Whether the link is a WireGuard network. */
+  public boolean isEncrypted() {
+    return network().flatMap(Network::tunnel).isPresent();
   }
 
   /** The floating IP as arguments for ip-address(8): {@code 10.1.1.30/24 dev eth1}. */

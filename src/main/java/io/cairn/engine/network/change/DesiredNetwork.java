@@ -124,6 +124,7 @@ public record DesiredNetwork(
         .anyMatch(
             network ->
                 network.isOn(node)
+                    && network.tunnel().isEmpty()
                     && (network.bridge().isPresent()
                         || network.addressOf(cluster.node(node)).isPresent()));
   }
@@ -133,7 +134,7 @@ public record DesiredNetwork(
    */
   public static List<DesiredNetwork> of(Cluster cluster, NodeName node) {
     return cluster.networks().values().stream()
-        .filter(network -> network.isOn(node))
+        .filter(network -> network.isOn(node) && network.tunnel().isEmpty())
         .map(network -> of(cluster, cluster.node(node), network))
         .filter(wanted -> wanted.address().isPresent() || wanted.bridge().isPresent())
         .toList();
