@@ -104,7 +104,10 @@ public record RunLoad(
             .flatMap(service -> ((Application) service).port().stream())
             .findFirst();
     Optional<IpAddress> address =
-        all.floatingIp((Layer.Top) on)
+        context.activeOn(on).stream()
+            .findFirst()
+            .flatMap(node -> all.floatingIp((Layer.Top) on, node))
+            .or(() -> all.floatingIp((Layer.Top) on))
             .or(
                 () ->
                     context.activeOn(on).stream()

@@ -85,6 +85,8 @@ public enum ProblemCode implements MessageCode {
   EXPORT_OPTIONS("FILE-182", MEANING, "Export options contradict each other"),
   BOOLEAN_AS_TEXT("FILE-179", MEANING, "This key does not take yes or no"),
 
+  ADDRESS_NODES("FILE-260", MEANING, "A floating IP needs one entry for each of its nodes"),
+  ADDRESS_BY_SITE("FILE-261", MEANING, "This floating IP cannot have an address for each site"),
   TIMER_JOB("FILE-230", MEANING, "A timer needs either 'run' with 'every', or 'unit'"),
   TIMER_STORAGE("FILE-231", MEANING, "A timer needs a file system that one node mounts"),
   TIMER_ADOPTED("FILE-232", MEANING, "A timer cannot be part of a hand-over"),

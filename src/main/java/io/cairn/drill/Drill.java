@@ -319,9 +319,17 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
     NodeName from =
         cluster.nodes().keySet().stream()
             .filter(each -> !each.equals(node) && !others().contains(each))
+            // another site may have no route to the address
+            .filter(
+                each ->
+                    floatingIps().stream()
+                        .allMatch(ip -> ip.sites().addressOn(each).equals(ip.sites().addressOn(node))))
             .findFirst()
             .orElse(failure == Failure.STANDBY ? node : others().getFirst());
-    return over().flatMap(layer -> ServiceClient.of(layer, from, cluster).stream()).toList();
+    List<NodeName> servers = Stream.concat(Stream.of(node), others().stream()).toList();
+    return over()
+        .flatMap(layer -> ServiceClient.of(layer, servers, from, cluster).stream())
+        .toList();
   }
 
   boolean hasWatchdog() {

@@ -139,11 +139,14 @@ record FaultInjection(Drill drill) {
   }
 
   private String remove(Layer.Address ip) {
-    return "ip address delete " + ip.address() + " dev " + network(ip).carrierOn(drill.node());
+    return "ip address delete "
+        + ip.sites().addressOn(drill.node())
+        + " dev "
+        + network(ip).carrierOn(drill.node());
   }
 
   private Network network(Layer.Address ip) {
-    return drill.cluster().network(ip.network());
+    return drill.cluster().network(ip.sites().networkOn(drill.node()));
   }
 
   // fallocate(1) writes no data: nothing is replicated, and a thin pool does not fill.

@@ -17,23 +17,30 @@ import java.util.Optional;
  * @param test shell that succeeds when the service answers
  */
 public record ServiceClient(LayerName service, IpAddress address, NodeName from, String test) {
-  /** The clients of all services and exports over that layer. */
+  /** The clients of all services and exports over that layer, on the node that runs them. */
   public static List<ServiceClient> over(Layer layer, NodeName from, Cluster cluster) {
     return cluster.upFrom(layer).stream()
-        .flatMap(upper -> of(upper, from, cluster).stream())
+        .flatMap(upper -> of(upper, List.of(from), from, cluster).stream())
         .toList();
   }
 
-  /** Empty for a service without a floating IP, or whose {@code ready} is a command. */
-  static Optional<ServiceClient> of(Layer layer, NodeName from, Cluster cluster) {
+  /**
+   * Empty for a service without one floating IP on all these servers, or whose {@code ready} is a
+   * command.
+   */
+  static Optional<ServiceClient> of(
+      Layer layer, List<NodeName> servers, NodeName from, Cluster cluster) {
     if (!(layer instanceof Layer.Service
         || (layer instanceof ComposeApp app && app.port().isPresent())
         || layer instanceof Layer.Export)) {
       return Optional.empty();
     }
     Layer.Top service = (Layer.Top) layer;
+    if (servers.stream().map(node -> cluster.floatingIp(service, node)).distinct().count() != 1) {
+      return Optional.empty();
+    }
     return cluster
-        .floatingIp(service)
+        .floatingIp(service, servers.getFirst())
         .flatMap(
             address ->
                 service

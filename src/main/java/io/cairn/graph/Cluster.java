@@ -352,18 +352,23 @@ public final class Cluster {
     return List.copyOf(found);
   }
 
-  /** The floating IP by which clients reach the service. */
+  /** The floating IP by which clients reach the service at its first site. */
   public Optional<IpAddress> floatingIp(Layer.Top service) {
+    return addressBelow(service).map(ip -> ip.address().address());
+  }
+
+  /** The floating IP by which clients reach the service while it runs on that node. */
+  public Optional<IpAddress> floatingIp(Layer.Top service, NodeName node) {
+    return addressBelow(service).map(ip -> ip.sites().addressOn(node).address());
+  }
+
+  private Optional<Layer.Address> addressBelow(Layer.Top service) {
     List<Layer> below = downFrom(service);
     // a Compose application answers on one address only, so each layer's own comes first
     List<Layer> own =
         below.stream().anyMatch(ComposeApp.class::isInstance) ? lowerLayers(service) : List.of();
     return Stream.concat(own.stream(), below.stream())
-        .flatMap(
-            layer ->
-                layer instanceof Layer.Address ip
-                    ? Stream.of(ip.address().address())
-                    : Stream.empty())
+        .flatMap(layer -> layer instanceof Layer.Address ip ? Stream.of(ip) : Stream.empty())
         .findFirst();
   }
 

@@ -15,8 +15,12 @@ import io.cairn.graph.storage.VolumeSize;
 import io.cairn.graph.unit.Plural;
 import io.cairn.graph.unit.Size;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -503,15 +507,13 @@ public sealed interface Layer {
   /**
    * A floating IP (VIP), held only by the node where the layer below is active.
    *
-   * @param address with the prefix length of its network
    * @param external whether the provider also associates a public IP with it
    * @param balance the ports that are load-balanced across the healthy nodes
    */
   record Address(
       LayerName name,
       Below over,
-      NetworkName network,
-      Subnet address,
+      SiteAddresses sites,
       boolean external,
       List<Integer> balance)
       implements Top {
@@ -519,9 +521,14 @@ public sealed interface Layer {
       balance = List.copyOf(balance);
     }
 
+    /** The address, for uses that cannot have one for each site (FILE-261). */
+    public Subnet address() {
+      return sites.first().address();
+    }
+
     @Override
     public Optional<String> label() {
-      return Optional.of(address.shortText());
+      return Optional.of(sites.label());
     }
 
     @Override

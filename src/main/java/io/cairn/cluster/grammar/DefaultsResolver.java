@@ -106,9 +106,29 @@ final class DefaultsResolver {
     if (!HAVE_ADDRESSES.contains(Draft.type(layer).offers())) {
       return layer;
     }
+    if (new DraftAddress(layer).isByNode()) {
+      return withPrefixes(new DraftAddress(layer));
+    }
     List<Fields> nics = layer.several("nics").stream().map(this::withPrefix).toList();
     return withPrefix(
         nics.isEmpty() ? layer : with(layer, "nics", new Value.Several(layer.spot("nics"), nics)));
+  }
+
+  private Fields withPrefixes(DraftAddress sites) {
+    Fields layer = sites.layer();
+    Optional<Fields> byNode = sites.entries("address");
+    if (byNode.isEmpty()) {
+      return sites.sites().stream()
+          .findFirst()
+          .flatMap(site -> withPrefix(site).word("address"))
+          .map(word -> with(layer, "address", word))
+          .orElse(layer);
+    }
+    Fields all = byNode.get();
+    for (String node : byNode.get().byKey().keySet()) {
+      all = with(all, node, withPrefix(sites.on(node)).word("address").orElseThrow());
+    }
+    return with(layer, "address", all);
   }
 
   private Fields withPrefix(Fields layer) {

@@ -110,10 +110,12 @@ public record Draft(
   }
 
   /**
-   * The mappings that may have a {@code network} and an {@code address}: the layer and its NICs.
+   * The mappings that may have a {@code network} and an {@code address}: the layer at each site,
+   * and its NICs.
    */
   public static List<Value.Fields> withNics(Value.Fields layer) {
-    return Stream.concat(Stream.of(layer), layer.several("nics").stream()).toList();
+    return Stream.concat(new DraftAddress(layer).sites().stream(), layer.several("nics").stream())
+        .toList();
   }
 
   /** Every entry of the layer's {@code over}, with its position. */

@@ -4,9 +4,8 @@ import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
+import io.cairn.graph.SiteAddresses;
 import io.cairn.graph.name.LayerName;
-import io.cairn.graph.name.NetworkName;
-import io.cairn.graph.net.Subnet;
 import java.util.List;
 
 /** The grammar of the floating IP and service types. */
@@ -32,13 +31,13 @@ final class ServiceGrammar {
                   "data"),
               Key.required(
                   "network",
-                  new Shape.Text(TextRule.NETWORK_NAME),
+                  new Shape.ByNode(new Shape.Text(TextRule.NETWORK_NAME)),
                   "The network of the floating IP.",
                   "lan"),
               Key.required(
                   "address",
-                  new Shape.Text(TextRule.ADDRESS),
-                  "The floating IP; the prefix length is optional.",
+                  new Shape.ByNode(new Shape.Text(TextRule.ADDRESS)),
+                  "The floating IP; the prefix length is optional. Per-node values give it an address for each site.",
                   "10.1.0.30/24"),
               Key.optional(
                   "external",
@@ -151,11 +150,11 @@ final class ServiceGrammar {
   private ServiceGrammar() {}
 
   private static Layer address(LayerName name, Below over, Value.Fields layer) {
+    DraftAddress sites = new DraftAddress(layer);
     return new Layer.Address(
         name,
         over,
-        new NetworkName(FieldValues.text(layer, "network")),
-        Subnet.parse(FieldValues.text(layer, "address")).orElseThrow(),
+        new SiteAddresses(sites.first(), sites.byNode()),
         layer.word("external").filter(word -> FieldValues.isTrue(word.text())).isPresent(),
         FieldValues.texts(layer, "balance").stream().map(Integer::valueOf).distinct().toList());
   }

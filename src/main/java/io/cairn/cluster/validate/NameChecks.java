@@ -1,6 +1,7 @@
 package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.Draft;
+import io.cairn.cluster.grammar.DraftAddress;
 import io.cairn.cluster.grammar.LayerGrammar;
 import io.cairn.cluster.grammar.NearestName;
 import io.cairn.cluster.yaml.Problem;
@@ -57,6 +58,7 @@ final class NameChecks {
       nic.word("network").ifPresent(word -> resolve(word, "networks", draft.networkNames()));
     }
     layer.word(LayerGrammar.YIELDS).ifPresent(word -> resolve(word, "layers", draft.layerNames()));
+    DraftAddress.KEYS.forEach(key -> nodeKeys(layer, key));
     for (String key : BY_NODE) {
       nodeKeys(layer, key);
     }

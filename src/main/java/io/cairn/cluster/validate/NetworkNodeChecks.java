@@ -1,6 +1,7 @@
 package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.Draft;
+import io.cairn.cluster.grammar.DraftAddress;
 import io.cairn.cluster.grammar.DraftNetwork;
 import io.cairn.cluster.grammar.DraftStack;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
@@ -13,9 +14,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The checks of networks that name their nodes: every node that needs one must have it. */
 record NetworkNodeChecks(Draft draft, DraftStack stack, Problems problems) {
+  private static final String AT_ANOTHER_SITE =
+      " if the subnet reaches there; for a routed site, declare its own network, and give the 'vip' a 'network' and an 'address' for each node";
+
   void run() {
     for (String name : draft.networks().keySet()) {
       if (isChecked(name)) {
@@ -85,10 +90,12 @@ record NetworkNodeChecks(Draft draft, DraftStack stack, Problems problems) {
         || Draft.type(layer).offers() == ProvidedKind.SHARED) {
       return;
     }
-    List<String> without = without(network, nodes);
-    Draft.withNics(layer).stream()
-        .flatMap(nic -> nic.word("network").stream())
-        .filter(word -> word.text().equals(network) && !without.isEmpty())
+    List<String> without =
+        without(network, nodes).stream()
+            .filter(node -> uses(layer, node, network).findAny().isPresent())
+            .toList();
+    without.stream()
+        .flatMap(node -> uses(layer, node, network))
         .findFirst()
         .ifPresent(
             word ->
@@ -97,7 +104,13 @@ record NetworkNodeChecks(Draft draft, DraftStack stack, Problems problems) {
                     without,
                     word.at(),
                     "'" + name + "' can run there, and needs that network.",
-                    ""));
+                    Draft.type(layer).offers() == ProvidedKind.ADDRESS ? AT_ANOTHER_SITE : ""));
+  }
+
+  private static Stream<Value.Word> uses(Value.Fields layer, String node, String network) {
+    return Draft.withNics(new DraftAddress(layer).on(node)).stream()
+        .flatMap(nic -> nic.word("network").stream())
+        .filter(word -> word.text().equals(network));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.Draft;
+import io.cairn.cluster.grammar.DraftAddress;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.grammar.ScalarReader;
 import io.cairn.cluster.yaml.Problems;
@@ -30,7 +31,10 @@ final class PublicIpChecks {
                 layer
                     .word("external")
                     .filter(word -> !word.text().matches(ScalarReader.FALSE))
-                    .ifPresent(word -> one(word, layer, cloud));
+                    .ifPresent(
+                        word ->
+                            new DraftAddress(layer)
+                                .sites().stream().limit(1).forEach(site -> one(word, site, cloud)));
               }
             });
   }

@@ -27,6 +27,7 @@ public final class Validator {
     new NetworkNodeChecks(draft, stack, problems).run();
     DraftTunnel.all(draft).forEach(tunnel -> new TunnelChecks(draft, tunnel, problems).run());
     new AddressChecks(draft, problems).run();
+    new FloatingIpChecks(draft, stack, problems).run();
     new DrbdChecks(draft, stack, problems).run();
     new DrbdSettingChecks(draft, problems).run();
     new StackedResourceChecks(draft, stack, problems).run();

@@ -65,7 +65,7 @@ public final class AddressEngine implements Activatable, Monitored {
   public Optional<HealthCheck> healthCheck(Layer layer, NodeName node, Cluster cluster) {
     Layer.Address address = address(layer);
     if (!(cluster.mobility(layer) instanceof Mobility.MovesWith)
-        || !cluster.network(address.network()).isOn(node)) {
+        || !cluster.network(address.sites().networkOn(node)).isOn(node)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -98,7 +98,7 @@ public final class AddressEngine implements Activatable, Monitored {
               ip -oneline address show to %2$s"""
                   .formatted(
                       Shell.quote(unit),
-                      layer.address().address(),
+                      layer.sites().addressOn(node).address(),
                       new AddressKeeper(layer, node, cluster).probe()),
               List.of(unit)));
     }

@@ -48,7 +48,7 @@ record AddressFacts(boolean isThere, String unitState, boolean enabled, String r
       return state(layer, node, Health.UNKNOWN, Activity.UNKNOWN, "the node does not answer");
     }
     AddressFacts seen = of(layer, answer.get());
-    String address = layer.address().address().shortText();
+    String address = layer.sites().addressOn(node).address().shortText();
     boolean isWanted = context.activeOn(layer).contains(node);
     if (seen.isThere()) {
       return isWanted

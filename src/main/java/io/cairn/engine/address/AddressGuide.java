@@ -21,10 +21,13 @@ record AddressGuide(Layer.Address layer) implements LayerGuide {
 
   @Override
   public List<Use> looking() {
-    return List.of(
-        new Use(
-            "ip address show to " + layer.address().address().shortText(),
-            "shows whether this node has the address"));
+    return layer.sites().addresses()
+        .map(
+            each ->
+                new Use(
+                    "ip address show to " + each.address().shortText(),
+                    "shows whether this node has the address"))
+        .toList();
   }
 
   @Override

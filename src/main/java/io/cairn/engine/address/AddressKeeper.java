@@ -69,7 +69,7 @@ record AddressKeeper(Layer.Address layer, NodeName node, Cluster cluster) {
         WantedBy=%2$s
         """
             .formatted(
-                layer.address().address(),
+                layer.sites().addressOn(node).address(),
                 addressUnit(),
                 loop.replaceAll("\n *", " ").replace("\"", "\\\"").replace("$", "$$")));
   }

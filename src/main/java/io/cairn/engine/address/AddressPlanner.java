@@ -94,7 +94,7 @@ record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
 
   Step start(String why) {
     return Step.layer(layer.name(), "start", node)
-        .says("Add floating IP " + layer.address().address(), why)
+        .says("Add floating IP " + layer.sites().addressOn(node).address(), why)
         .runs(
             Command.script(
                 """
@@ -104,11 +104,13 @@ record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
                   journalctl --unit=%1$s --no-pager --lines=8 --output=cat >&2
                   exit 1
                 }"""
-                    .formatted(unit(), layer.address().address(), activation())))
+                    .formatted(unit(), layer.sites().addressOn(node).address(), activation())))
         .check(
             Guard.that(
-                layer.address().address() + " is on this node",
-                "ip -oneline address show to " + layer.address().address() + " | grep --quiet ."))
+                layer.sites().addressOn(node).address() + " is on this node",
+                "ip -oneline address show to "
+                    + layer.sites().addressOn(node).address()
+                    + " | grep --quiet ."))
         .needs(context.belowReady(layer, node))
         .needs(below())
         .needs(NodeCondition.NETWORK.on(node), Condition.ready(layer.name(), node))
@@ -143,7 +145,7 @@ record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
   Step stop() {
     return Step.layer(layer.name(), "stop", node)
         .says(
-            "Remove floating IP " + layer.address().address() + " here",
+            "Remove floating IP " + layer.sites().addressOn(node).address() + " here",
             "this node has the address")
         .mark(PlanSymbol.CHANGE)
         .effect(Effect.DISRUPTIVE)
@@ -155,9 +157,9 @@ record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
                     .formatted(unit(), AddressUnit.onInterface(layer, node, cluster()))))
         .check(
             Guard.that(
-                layer.address().address() + " is not on this node",
+                layer.sites().addressOn(node).address() + " is not on this node",
                 "[ -z \"$(ip -oneline address show to %s)\" ]"
-                    .formatted(layer.address().address())))
+                    .formatted(layer.sites().addressOn(node).address())))
         .provides(Condition.stopped(layer.name(), node))
         .build();
   }
@@ -177,7 +179,7 @@ record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
   Step forget() {
     return Step.layer(layer.name(), "forget", node)
         .says(
-            "Remove floating IP " + layer.address().address() + ", and remove its unit",
+            "Remove floating IP " + layer.sites().addressOn(node).address() + ", and remove its unit",
             "it is to be destroyed")
         .mark(PlanSymbol.DESTROY)
         .effect(Effect.DISRUPTIVE)

@@ -23,11 +23,11 @@ final class AddressUnit {
 
   /** The address in ip-address(8) syntax: {@code 10.1.0.30/24 dev br0}. */
   static String onInterface(Layer.Address layer, NodeName node, Cluster cluster) {
-    return layer.address() + " dev " + device(layer, node, cluster);
+    return layer.sites().addressOn(node) + " dev " + device(layer, node, cluster);
   }
 
   private static String device(Layer.Address layer, NodeName node, Cluster cluster) {
-    return cluster.network(layer.network()).carrierOn(node).text();
+    return cluster.network(layer.sites().networkOn(node)).carrierOn(node).text();
   }
 
   /** Shell that succeeds if the address is on its interface. */
@@ -35,9 +35,9 @@ final class AddressUnit {
     return """
         [ -n "$(ip -oneline address show dev %2$s to %1$s%3$s 2> /dev/null)" ] || { echo '%1$s is not on %2$s' >&2; exit 1; }"""
         .formatted(
-            layer.address().address(),
+            layer.sites().addressOn(node).address(),
             device(layer, node, cluster),
-            layer.address().address().isIpv4() ? "" : " -dadfailed");
+            layer.sites().addressOn(node).address().isIpv4() ? "" : " -dadfailed");
   }
 
   /** The address and interface in an existing unit file, in the same form. */
@@ -66,7 +66,7 @@ final class AddressUnit {
                 Restart=on-failure
                 RestartSec=10
                 @install@""")
-            .withShell("address", layer.address().address())
+            .withShell("address", layer.sites().addressOn(node).address())
             .withShell("requires", below)
             .withShell("partOf", Units.partOf(layer, cluster))
             .withShell("start", start(layer, node, cluster))
@@ -82,7 +82,7 @@ final class AddressUnit {
    * __inet_del_ifa).
    */
   private static String keepOthers(Layer.Address layer, NodeName node, Cluster cluster) {
-    return layer.address().address().isIpv4()
+    return layer.sites().addressOn(node).address().isIpv4()
         ? "ExecStop=-/sbin/sysctl --quiet net/ipv4/conf/%s/promote_secondaries=1\n"
             .formatted(device(layer, node, cluster))
         : "";
@@ -104,9 +104,9 @@ final class AddressUnit {
   // as in IPaddr2 (arp_count): a router that misses them all may keep the old MAC address for
   // hours.
   private static String start(Layer.Address layer, NodeName node, Cluster cluster) {
-    String address = layer.address().address().toString();
+    String address = layer.sites().addressOn(node).address().toString();
     String device = device(layer, node, cluster);
-    return layer.address().address().isIpv4()
+    return layer.sites().addressOn(node).address().isIpv4()
         ? """
           ExecStartPre=/bin/sh -c 'ask() { arping -D -q -c 1 -w 1 -I %2$s %1$s; }; ask & sleep 0.2; ask && wait $$!'
           ExecStart=/sbin/ip address replace %3$s

@@ -16,6 +16,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
+import io.cairn.graph.net.Subnet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -81,7 +82,7 @@ public final class NetworkEngine implements Engine {
         .flatMap(
             layer ->
                 switch (layer) {
-                  case Layer.Address ip -> Stream.of(ip.address().address());
+                  case Layer.Address ip -> ip.sites().addresses().map(Subnet::address);
                   case Layer.Drbd drbd -> drbd.pair().map(pair -> pair.address()).stream();
                   case Layer.Existing _,
                       Layer.Partition _,

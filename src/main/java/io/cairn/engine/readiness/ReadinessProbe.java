@@ -5,6 +5,7 @@ import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Readiness;
+import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.Endpoint;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.shell.Script;
@@ -43,7 +44,13 @@ public final class ReadinessProbe {
     return local(ready, "");
   }
 
-  /** The test of a service on its node; empty where it declares none. */
+  /** The test of a service on that node; empty where it declares none. */
+  public static Optional<String> test(Application service, NodeName node, Cluster cluster) {
+    String floatingIp = cluster.floatingIp(service, node).map(IpAddress::toString).orElse("");
+    return service.ready().map(ready -> local(ready, floatingIp));
+  }
+
+  /** The same where all nodes have one floating IP, or the service runs without it. */
   public static Optional<String> test(Application service, Cluster cluster) {
     String floatingIp = cluster.floatingIp(service).map(IpAddress::toString).orElse("");
     return service.ready().map(ready -> local(ready, floatingIp));

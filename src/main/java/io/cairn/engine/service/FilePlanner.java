@@ -175,7 +175,7 @@ record FilePlanner(Layer.Service layer, NodeName node, Context context) {
             "Check that " + layer.unit() + " works with its files",
             "other nodes get only files that work")
         .mark(PlanSymbol.CHANGE)
-        .runs(Command.script(new ServiceCheck(layer, context.cluster()).script()))
+        .runs(Command.script(new ServiceCheck(layer, node, context.cluster()).script()))
         .needs(written(layer, node), Condition.active(layer.name(), node))
         .provides(proven(node))
         .build();
@@ -220,7 +220,9 @@ record FilePlanner(Layer.Service layer, NodeName node, Context context) {
         .with("below", ServiceUnit.below(layer, context.cluster()))
         .withShell(
             "check",
-            activation.map(_ -> new ServiceCheck(layer, context.cluster()).functions()).orElse(""))
+            activation
+                .map(_ -> new ServiceCheck(layer, node, context.cluster()).functions())
+                .orElse(""))
         .withShell("onChange", OnChange.commands(changes.files()))
         .withShell("calls", String.join("\n", calls))
         .text();

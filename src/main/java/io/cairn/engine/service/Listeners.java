@@ -59,7 +59,7 @@ record Listeners(Layer.Service layer, Cluster cluster) {
             .at(Location.on(node, layer.name()))
             .saw(
                 "it listens on " + String.join(", ", addresses),
-                cluster.floatingIp(layer).orElseThrow() + ", or all addresses")
+                cluster.floatingIp(layer, node).orElseThrow() + ", or all addresses")
             .because(
                 "Clients on other machines are refused.",
                 "Set that in the service's 'files', with 'restart: true' (PostgreSQL: listen_addresses, MariaDB: bind-address,"

@@ -5,11 +5,12 @@ import io.cairn.engine.readiness.ReadinessProbe;
 import io.cairn.engine.systemd.MemberUnits;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 
 /** The shell that checks whether a service works with the files that it has just read. */
-record ServiceCheck(Layer.Service layer, Cluster cluster) {
+record ServiceCheck(Layer.Service layer, NodeName node, Cluster cluster) {
   /** The time in which a daemon is expected to reject its configuration, and exit. */
   private static final int SETTLE_SECONDS = 5;
 
@@ -23,7 +24,7 @@ record ServiceCheck(Layer.Service layer, Cluster cluster) {
         + Script.resource(ServiceCheck.class, "check-service.sh")
             .withoutFinalNewline()
             .withShell("members", MemberUnits.of("\"$unit\""))
-            .withShell("test", ReadinessProbe.test(layer, cluster).orElse("true"))
+            .withShell("test", ReadinessProbe.test(layer, node, cluster).orElse("true"))
             .withShell(
                 "awaitReload",
                 layer

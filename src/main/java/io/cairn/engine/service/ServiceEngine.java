@@ -59,7 +59,7 @@ public final class ServiceEngine implements Activatable, Workload, NodeLifecycle
   @Override
   public Optional<HealthCheck> healthCheck(Layer layer, NodeName node, Cluster cluster) {
     Layer.Service service = service(layer);
-    return ReadinessProbe.test(service, cluster)
+    return ReadinessProbe.test(service, node, cluster)
         .map(test -> ReadinessProbe.healthCheck(service, test, cluster));
   }
 

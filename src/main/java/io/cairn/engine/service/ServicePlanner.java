@@ -233,7 +233,7 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
     // (systemd.service(5))
     String isFailed = "systemctl is-failed --quiet -- " + unit;
     return start
-        + ReadinessProbe.test(layer, cluster())
+        + ReadinessProbe.test(layer, node, cluster())
             .map(test -> ReadinessProbe.await(layer, "{ " + isFailed + " || " + test + "; }"))
             .map(wait -> "\n" + wait + "\n! " + isFailed + orFail)
             .orElse("");

@@ -25,7 +25,7 @@ final class ServiceProbes {
     for (Layer.Service layer : only(cluster.bottomUpOn(node))) {
       probes.add(Probe.file(ServiceUnit.path(layer)));
       probes.add(
-          new Probe(service(layer), script(layer, cluster), List.of(layer.unit()))
+          new Probe(service(layer), script(layer, node, cluster), List.of(layer.unit()))
               .withPreview(ReadyState.preview(layer.name().text(), layer.unit())));
       if (!layer.files().isEmpty()) {
         probes.add(FileChanges.probe(layer));
@@ -43,7 +43,7 @@ final class ServiceProbes {
     return List.copyOf(probes);
   }
 
-  private static String script(Layer.Service layer, Cluster cluster) {
+  private static String script(Layer.Service layer, NodeName node, Cluster cluster) {
     StringBuilder script =
         new StringBuilder(
             """
@@ -51,7 +51,7 @@ final class ServiceProbes {
             """
                 .formatted(Shell.quote(layer.unit())));
     script.append(
-        ReadinessProbe.test(layer, cluster)
+        ReadinessProbe.test(layer, node, cluster)
             .map(ReadyState::probe)
             .orElseGet(
                 () ->

@@ -142,7 +142,7 @@ public sealed interface Fault {
      */
     boolean serves(Layer layer, Cluster cluster) {
       return switch (layer) {
-        case Layer.Address address -> carries(address.network());
+        case Layer.Address address -> carries(address.sites().networkOn(node));
         case Layer.Guest guest -> guest.nics().stream().anyMatch(one -> carries(one.network()));
         case Application service ->
             cluster.floatingIp(service).isEmpty()

@@ -1,0 +1,52 @@
+package io.cairn.graph;
+
+import io.cairn.graph.name.LayerName;
+import io.cairn.graph.name.NetworkName;
+import io.cairn.graph.name.NodeName;
+import io.cairn.graph.net.Subnet;
+import io.cairn.graph.policy.SnapshotSchedule;
+import io.cairn.graph.storage.AutoExtend;
+import io.cairn.graph.storage.DrbdOptions;
+import io.cairn.graph.storage.ExistingDevice;
+import io.cairn.graph.storage.FileSystemFormat;
+import io.cairn.graph.storage.NearPair;
+import io.cairn.graph.storage.RaidLevel;
+import io.cairn.graph.storage.VolumeSize;
+import io.cairn.graph.unit.Plural;
+import io.cairn.graph.unit.Size;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A floating IP on each of its nodes.
+ *
+ * @param first that of every node that is not in {@code byNode}
+ */
+public record SiteAddresses(SiteAddress first, Map<NodeName, SiteAddress> byNode) {
+public SiteAddresses {
+      byNode = Collections.unmodifiableMap(new LinkedHashMap<>(byNode));
+}
+
+    public Subnet addressOn(NodeName node) {
+      return byNode.getOrDefault(node, first).address();
+    }
+
+    public NetworkName networkOn(NodeName node) {
+      return byNode.getOrDefault(node, first).network();
+    }
+
+    /** The addresses of all sites. */
+    public Stream<Subnet> addresses() {
+      return Stream.concat(Stream.of(first), byNode.values().stream())
+          .map(SiteAddress::address)
+          .distinct();
+    }
+
+String label() { return addresses().map(Subnet::shortText).collect(Collectors.joining(", ")); }
+}
