@@ -7,6 +7,9 @@ package io.cairn.diagnostic;
 public enum Code implements MessageCode {
   ADDRESS_NO_BALANCE_TARGET("ADDRESS-01", "No other node to balance connections to"),
   ADDRESS_TOO_MANY_PORTS("ADDRESS-02", "Too many balanced ports for one floating IP"),
+  ADDRESS_ROUTE_FAILS("ADDRESS-03", "A route command fails"),
+  ADDRESS_ROUTED_ELSEWHERE("ADDRESS-04", "Clients are not sent to the node with the floating IP"),
+  ADDRESS_ROUTE_FILE("ADDRESS-05", "A file of the route commands cannot be written"),
 
   ADOPT_NOT_CHECKED("ADOPT-01", "Part of the cluster could not be checked"),
   ADOPT_FILES_DIFFER("ADOPT-02", "Configuration differs between nodes"),

@@ -87,6 +87,9 @@ public enum ProblemCode implements MessageCode {
 
   ADDRESS_NODES("FILE-260", MEANING, "A floating IP needs one entry for each of its nodes"),
   ADDRESS_BY_SITE("FILE-261", MEANING, "This floating IP cannot have an address for each site"),
+  ROUTE_REFUSED("FILE-262", MEANING, "This floating IP cannot have a 'route'"),
+  ROUTE_MISSING("FILE-263", MEANING, "A route command is missing"),
+  ROUTE_NETWORK("FILE-264", MEANING, "Only a single routed address needs no network"),
   TIMER_JOB("FILE-230", MEANING, "A timer needs either 'run' with 'every', or 'unit'"),
   TIMER_STORAGE("FILE-231", MEANING, "A timer needs a file system that one node mounts"),
   TIMER_ADOPTED("FILE-232", MEANING, "A timer cannot be part of a hand-over"),

@@ -67,6 +67,11 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
       case NIC ->
           withoutStandby()
               .or(this::withoutFloatingIp)
+              .or(
+                  () ->
+                      unless(
+                          floatingIps().stream().anyMatch(ip -> ip.sites().networkOn(node).isPresent()),
+                          "its floating IP is on no NIC"))
               .or(() -> unless(!lan().isEmpty(), "replication uses the same NIC: that is 'links'"));
       case FREEZE, BROKEN ->
           withoutStandby().or(() -> unless(!monitored().isEmpty(), "no service there has 'ready'"));

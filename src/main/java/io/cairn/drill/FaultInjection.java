@@ -8,7 +8,6 @@ import io.cairn.engine.systemd.MemberUnits;
 import io.cairn.graph.Application;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
-import io.cairn.graph.node.Network;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -128,7 +127,8 @@ record FaultInjection(Drill drill) {
   private String nicDown() {
     List<String> nics =
         drill.floatingIps().stream()
-            .map(ip -> network(ip).linkOn(drill.node()).text())
+            .flatMap(ip -> ip.sites().networkOn(drill.node()).stream())
+            .map(name -> drill.cluster().network(name).linkOn(drill.node()).text())
             .distinct()
             .toList();
     return during(
@@ -142,11 +142,7 @@ record FaultInjection(Drill drill) {
     return "ip address delete "
         + ip.sites().addressOn(drill.node())
         + " dev "
-        + network(ip).carrierOn(drill.node());
-  }
-
-  private Network network(Layer.Address ip) {
-    return drill.cluster().network(ip.sites().networkOn(drill.node()));
+        + ip.sites().deviceOn(drill.node(), drill.cluster());
   }
 
   // fallocate(1) writes no data: nothing is replicated, and a thin pool does not fill.

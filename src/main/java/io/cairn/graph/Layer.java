@@ -515,7 +515,8 @@ public sealed interface Layer {
       Below over,
       SiteAddresses sites,
       boolean external,
-      List<Integer> balance)
+      List<Integer> balance,
+      Optional<RouteHook> route)
       implements Top {
     public Address {
       balance = List.copyOf(balance);

@@ -37,8 +37,13 @@ public SiteAddresses {
       return byNode.getOrDefault(node, first).address();
     }
 
-    public NetworkName networkOn(NodeName node) {
+    public Optional<NetworkName> networkOn(NodeName node) {
       return byNode.getOrDefault(node, first).network();
+    }
+
+    /** Linux accepts packets for an address of {@code lo} on every NIC (RFC 1122, 3.3.4.2). */
+    public String deviceOn(NodeName node, Cluster cluster) {
+      return networkOn(node).map(name -> cluster.network(name).carrierOn(node).text()).orElse("lo");
     }
 
     /** The addresses of all sites. */

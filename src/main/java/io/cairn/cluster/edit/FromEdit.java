@@ -9,6 +9,7 @@ import io.cairn.cluster.yaml.Value;
 import io.cairn.cluster.yaml.YamlDocument;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.RouteHook;
 import io.cairn.graph.ServiceFile;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -85,6 +86,9 @@ public final class FromEdit {
   private static List<ServiceFile> files(Layer layer) {
     if (layer instanceof Layer.Lxc container) {
       return container.contents().files();
+    }
+    if (layer instanceof Layer.Address address) {
+      return address.route().map(RouteHook::files).orElse(List.of());
     }
     return layer instanceof Layer.Service service ? service.files() : List.of();
   }

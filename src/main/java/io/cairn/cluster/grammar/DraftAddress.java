@@ -83,7 +83,7 @@ public record DraftAddress(Value.Fields layer) {
 
   private static SiteAddress read(Value.Fields site) {
     return new SiteAddress(
-        new NetworkName(FieldValues.text(site, "network")),
+        site.word("network").map(word -> new NetworkName(word.text())),
         Subnet.parse(FieldValues.text(site, "address")).orElseThrow());
   }
 }

@@ -49,6 +49,12 @@ public final class ServiceFileGrammar {
           "The [configuration files](../containers.md#files) inside the container.",
           "{ /etc/motd: { content: Welcome } }");
 
+  static final Key OF_ROUTE =
+      key(
+          form(),
+          "The [files](../services.md#configuration-files) that `route` needs, such as a password.",
+          "{ /etc/robot.netrc: { from: robot.netrc, secret: true } }");
+
   private ServiceFileGrammar() {}
 
   private static Key key(Form form, String doc, String example) {

@@ -21,36 +21,40 @@ final class ServiceGrammar {
               ProvidedKind.SERVICE),
           "A floating IP follows a layer that is active on one node.",
           Form.of(
-              Key.required(
-                  "type",
-                  Shape.Choice.of("vip", "address"),
-                  "The type of the layer; `address` is an older name for `vip`.",
-                  "vip"),
-              LayerGrammar.over(
-                  "The file system, DRBD resource or service that this floating IP follows.",
-                  "data"),
-              Key.required(
-                  "network",
-                  new Shape.ByNode(new Shape.Text(TextRule.NETWORK_NAME)),
-                  "The network of the floating IP.",
-                  "lan"),
-              Key.required(
-                  "address",
-                  new Shape.ByNode(new Shape.Text(TextRule.ADDRESS)),
-                  "The floating IP; the prefix length is optional. Per-node values give it an address for each site.",
-                  "10.1.0.30/24"),
-              Key.optional(
-                  "external",
-                  new Shape.Flag(),
-                  "false",
-                  "With a `provider`: whether a public IP is associated with the floating IP and follows it.",
-                  "true"),
-              Key.optional(
-                  "balance",
-                  new Shape.ListOf(TextRule.PORT),
-                  "the node that holds the floating IP serves all connections",
-                  "Over a service that runs on several nodes: the ports whose connections are load-balanced across the healthy nodes.",
-                  "[80, 443]")),
+                  Key.required(
+                      "type",
+                      Shape.Choice.of("vip", "address"),
+                      "The type of the layer; `address` is an older name for `vip`.",
+                      "vip"),
+                  LayerGrammar.over(
+                      "The file system, DRBD resource or service that this floating IP follows.",
+                      "data"),
+                  Key.required(
+                      "network",
+                      new Shape.ByNode(new Shape.Text(TextRule.NETWORK_NAME)),
+                      "The network of the floating IP. Leave it out for a single address that `route` directs to the node.",
+                      "lan"),
+                  Key.required(
+                      "address",
+                      new Shape.ByNode(new Shape.Text(TextRule.ADDRESS)),
+                      "The floating IP; the prefix length is optional. Per-node values give it an address for each site.",
+                      "10.1.0.30/24"),
+                  Key.optional(
+                      "external",
+                      new Shape.Flag(),
+                      "false",
+                      "With a `provider`: whether a public IP is associated with the floating IP and follows it.",
+                      "true"),
+                  Key.optional(
+                      "balance",
+                      new Shape.ListOf(TextRule.PORT),
+                      "the node that holds the floating IP serves all connections",
+                      "Over a service that runs on several nodes: the ports whose connections are load-balanced across the healthy nodes.",
+                      "[80, 443]"),
+                  RouteGrammar.KEY,
+                  RouteGrammar.PACKAGES,
+                  ServiceFileGrammar.OF_ROUTE)
+              .instead("network", RouteGrammar.ROUTE),
           new LayerPage(
               "Floating IP",
               """
@@ -156,7 +160,8 @@ final class ServiceGrammar {
         over,
         new SiteAddresses(sites.first(), sites.byNode()),
         layer.word("external").filter(word -> FieldValues.isTrue(word.text())).isPresent(),
-        FieldValues.texts(layer, "balance").stream().map(Integer::valueOf).distinct().toList());
+        FieldValues.texts(layer, "balance").stream().map(Integer::valueOf).distinct().toList(),
+        RouteGrammar.read(layer));
   }
 
   private static Layer service(LayerName name, Below over, Value.Fields layer) {

@@ -4,6 +4,7 @@ import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.DraftStack;
 import io.cairn.cluster.grammar.ImpliedFileSystem;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
+import io.cairn.cluster.grammar.RouteGrammar;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.diagnostic.ProblemCode;
@@ -100,7 +101,7 @@ final class ContainerChecks {
   private void network(String name, Value.Fields layer, Value.Fields nic) {
     Optional<Value.Word> network = nic.word("network");
     Optional<Value.Word> address = nic.word("address");
-    if (address.isPresent() && nic.omits("network")) {
+    if (address.isPresent() && nic.omits("network") && nic.omits(RouteGrammar.ROUTE)) {
       problems.add(
           problems
               .at(ProblemCode.ADDRESS_ALONE, address.get().at())

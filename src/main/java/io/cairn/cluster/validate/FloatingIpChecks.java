@@ -6,12 +6,15 @@ import io.cairn.cluster.grammar.DraftStack;
 import io.cairn.cluster.grammar.DrbdGrammar;
 import io.cairn.cluster.grammar.FieldValues;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
+import io.cairn.cluster.grammar.RouteGrammar;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.diagnostic.ProblemCode;
+import io.cairn.graph.net.Subnet;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The checks of floating IPs that do not stay in one network. */
 record FloatingIpChecks(Draft draft, DraftStack stack, Problems problems) {
@@ -22,6 +25,11 @@ record FloatingIpChecks(Draft draft, DraftStack stack, Problems problems) {
             (name, layer) -> {
               if (Draft.type(layer).offers() == ProvidedKind.ADDRESS) {
                 sites(name, new DraftAddress(layer));
+                if (layer.omits(RouteGrammar.ROUTE)) {
+                  withoutRoute(layer);
+                } else {
+                  route(name, layer);
+                }
               }
             });
   }
@@ -59,6 +67,58 @@ record FloatingIpChecks(Draft draft, DraftStack stack, Problems problems) {
                         .saw(
                             "'%s' for %s".formatted(key, String.join(", ", named)),
                             "an entry for each of " + String.join(", ", nodes))));
+  }
+
+  private void withoutRoute(Value.Fields layer) {
+    Stream.of("packages", "files")
+        .filter(key -> !layer.omits(key))
+        .forEach(
+            key ->
+                problems.add(
+                    problems
+                        .at(ProblemCode.ROUTE_MISSING, layer.spot(key))
+                        .saw("'" + key + "' without 'route'", "")
+                        .correct("add 'route', or move '" + key + "' to the service")));
+  }
+
+  private void route(String name, Value.Fields layer) {
+    tiedToNetwork(name)
+        .ifPresent(
+            why ->
+                problems.add(
+                    problems
+                        .at(ProblemCode.ROUTE_REFUSED, layer.spot(RouteGrammar.ROUTE))
+                        .saw("'route' in '" + name + "'", "")
+                        .because(why)));
+    Stream.of("run", "check")
+        .flatMap(key -> layer.fields(RouteGrammar.ROUTE).flatMap(route -> route.word(key)).stream())
+        .filter(command -> command.text().isBlank())
+        .forEach(
+            command ->
+                problems.add(
+                    problems
+                        .at(ProblemCode.ROUTE_MISSING, command.at())
+                        .saw("an empty text", "a command")));
+    if (layer.omits("network")) {
+      new DraftAddress(layer).sites().forEach(site -> site.word("address").ifPresent(this::routed));
+    }
+  }
+
+  /** On {@code lo}, a shorter prefix would make the whole IPv4 subnet local (fib_add_ifaddr). */
+  private void routed(Value.Word word) {
+    Subnet own = Subnet.parse(word.text()).orElseThrow();
+    HostAddressRules.never(own.address())
+        .ifPresent(why -> new HostAddressRules(problems).unusable(why, word));
+    Optional<String> network = draft.networkWith(own.address());
+    if (network.isPresent() || own.prefix() != own.address().bits()) {
+      problems.add(
+          problems
+              .at(ProblemCode.ROUTE_NETWORK, word.at())
+              .saw(
+                  "'" + own.shortText() + "' without 'network'",
+                  "a single address outside the declared networks")
+              .correct(network.map(name -> "network: " + name).orElse(own.address().shortText())));
+    }
   }
 
   /** The reason why the floating IP can only move within one network. */

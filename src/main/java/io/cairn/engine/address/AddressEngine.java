@@ -4,6 +4,7 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Activatable;
+import io.cairn.engine.Alerting;
 import io.cairn.engine.Context;
 import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerState;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  * The engine for floating IPs. Each follows the node on which its backing layer is active, or one
  * of them if there are several.
  */
-public final class AddressEngine implements Activatable, Monitored {
+public final class AddressEngine implements Activatable, Alerting, Monitored {
   @Override
   public String name() {
     return "address";
@@ -50,6 +51,7 @@ public final class AddressEngine implements Activatable, Monitored {
     if (!address(layer).balance().isEmpty()) {
       packages.addAll(List.of("haproxy", "nftables"));
     }
+    address(layer).route().ifPresent(route -> packages.addAll(route.packages()));
     return new Requirements(packages, List.of());
   }
 
@@ -65,7 +67,7 @@ public final class AddressEngine implements Activatable, Monitored {
   public Optional<HealthCheck> healthCheck(Layer layer, NodeName node, Cluster cluster) {
     Layer.Address address = address(layer);
     if (!(cluster.mobility(layer) instanceof Mobility.MovesWith)
-        || !cluster.network(address.sites().networkOn(node)).isOn(node)) {
+        || address.sites().networkOn(node).filter(name -> !cluster.network(name).isOn(node)).isPresent()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -82,6 +84,9 @@ public final class AddressEngine implements Activatable, Monitored {
     for (Layer.Address layer : on(cluster.bottomUpOn(node))) {
       String unit = AddressUnit.name(layer, cluster);
       probes.add(Probe.file(Units.path(unit)));
+      layer
+          .route()
+          .ifPresent(route -> probes.addAll(RoutePlanner.probes(layer, route, node, cluster)));
       if (cluster.isShared(layer)) {
         SharedAddress.files(layer).forEach(path -> probes.add(Probe.file(path)));
         probes.addAll(Balancer.probes(layer));
@@ -99,7 +104,9 @@ public final class AddressEngine implements Activatable, Monitored {
                   .formatted(
                       Shell.quote(unit),
                       layer.sites().addressOn(node).address(),
-                      new AddressKeeper(layer, node, cluster).probe()),
+                      new AddressKeeper(layer, node, cluster).probe()
+                          + "\n"
+                          + new RouteUnit(layer, node, cluster).probe()),
               List.of(unit)));
     }
     return List.copyOf(probes);
@@ -148,6 +155,29 @@ public final class AddressEngine implements Activatable, Monitored {
                             .because(
                                 "The floating IP is on the node that runs the service, which gets all connections.",
                                 "Remove 'balance', or run the service on several nodes, over a shared file system.")))
+        .toList();
+  }
+
+  @Override
+  public List<Finding> check(Context context) {
+    List<Finding> findings = new ArrayList<>();
+    for (Layer.Address layer : on(context.cluster().bottomUp())) {
+      for (NodeName node : context.cluster().nodesOf(layer)) {
+        context
+            .facts(node)
+            .map(facts -> new RoutePlanner(layer, node, facts, context))
+            .flatMap(planner -> layer.route().map(planner::findings))
+            .ifPresent(found -> found.forEach(findings::add));
+      }
+    }
+    return findings;
+  }
+
+  @Override
+  public List<Alerting.Alert> alerts(NodeName node, Cluster cluster) {
+    return on(cluster.bottomUpOn(node)).stream()
+        .filter(layer -> layer.route().isPresent())
+        .flatMap(layer -> new RouteUnit(layer, node, cluster).alerts().stream())
         .toList();
   }
 

@@ -31,7 +31,8 @@ record AddressFacts(boolean isThere, String unitState, boolean enabled, String r
             .map(Reply::out)
             .orElse("")
             .lines()
-            .filter(line -> !line.startsWith(AddressKeeper.LINE))
+            .filter(
+                line -> !line.startsWith(AddressKeeper.LINE) && !line.startsWith(RouteUnit.LINE))
             // the kernel lists, but does not use, an IPv6 address that another host has (RFC 4862,
             // 5.4.5)
             .filter(line -> !line.contains(" dadfailed "))
@@ -50,6 +51,17 @@ record AddressFacts(boolean isThere, String unitState, boolean enabled, String r
     AddressFacts seen = of(layer, answer.get());
     String address = layer.sites().addressOn(node).address().shortText();
     boolean isWanted = context.activeOn(layer).contains(node);
+    RouteFacts route = RouteFacts.of(layer, answer.get());
+    if (layer.route().isPresent() && isWanted && seen.isThere()) {
+      return new LayerState(
+          layer.name(),
+          node,
+          route.health(),
+          Activity.inUse("here"),
+          address + ", " + route.words(),
+          Optional.empty(),
+          route.findings(layer, node));
+    }
     if (seen.isThere()) {
       return isWanted
           ? state(layer, node, Health.OK, Activity.inUse("here"), address)
@@ -61,7 +73,15 @@ record AddressFacts(boolean isThere, String unitState, boolean enabled, String r
               address + " belongs to another node now");
     }
     if (!isWanted) {
-      return state(layer, node, Health.OK, Activity.STANDBY, address);
+      RoutePlanner planner = new RoutePlanner(layer, node, answer.get(), context);
+      return layer.route().stream().allMatch(planner::isInstalled)
+          ? state(layer, node, Health.OK, Activity.STANDBY, address)
+          : state(
+              layer,
+              node,
+              route.isEnabled() ? Health.DEGRADED : Health.ABSENT,
+              Activity.STANDBY,
+              address + ", route not as declared");
     }
     return seen.unitState().equals("failed") || seen.unitState().equals("activating")
         ? state(layer, node, Health.FAILED, Activity.ABSENT, "another host answers for " + address)

@@ -37,6 +37,7 @@ record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
     List<Step> steps = new ArrayList<>();
     AddressFacts seen = AddressFacts.of(layer, facts);
     register(facts, seen).ifPresent(steps::add);
+    steps.addAll(new RoutePlanner(layer, node, facts, context).steps());
     boolean isWanted = context.activeOn(layer).contains(node);
     if (isWanted && !seen.isThere()) {
       steps.add(start("the address is missing"));
@@ -177,12 +178,18 @@ record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
 
   /** Removes the floating IP permanently. */
   Step forget() {
+    boolean hasRoute =
+        context
+            .facts(node)
+            .filter(facts -> RouteFacts.of(layer, facts).phase() != RouteFacts.Phase.ABSENT)
+            .isPresent();
     return Step.layer(layer.name(), "forget", node)
         .says(
             "Remove floating IP " + layer.sites().addressOn(node).address() + ", and remove its unit",
             "it is to be destroyed")
         .mark(PlanSymbol.DESTROY)
         .effect(Effect.DISRUPTIVE)
+        .runs(hasRoute ? new RouteUnit(layer, node, cluster()).remove() : List.of())
         .runs(
             keeper().remove(),
             Command.script(

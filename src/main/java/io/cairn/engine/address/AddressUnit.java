@@ -23,11 +23,7 @@ final class AddressUnit {
 
   /** The address in ip-address(8) syntax: {@code 10.1.0.30/24 dev br0}. */
   static String onInterface(Layer.Address layer, NodeName node, Cluster cluster) {
-    return layer.sites().addressOn(node) + " dev " + device(layer, node, cluster);
-  }
-
-  private static String device(Layer.Address layer, NodeName node, Cluster cluster) {
-    return cluster.network(layer.sites().networkOn(node)).carrierOn(node).text();
+    return layer.sites().addressOn(node) + " dev " + layer.sites().deviceOn(node, cluster);
   }
 
   /** Shell that succeeds if the address is on its interface. */
@@ -36,7 +32,7 @@ final class AddressUnit {
         [ -n "$(ip -oneline address show dev %2$s to %1$s%3$s 2> /dev/null)" ] || { echo '%1$s is not on %2$s' >&2; exit 1; }"""
         .formatted(
             layer.sites().addressOn(node).address(),
-            device(layer, node, cluster),
+            layer.sites().deviceOn(node, cluster),
             layer.sites().addressOn(node).address().isIpv4() ? "" : " -dadfailed");
   }
 
@@ -84,7 +80,7 @@ final class AddressUnit {
   private static String keepOthers(Layer.Address layer, NodeName node, Cluster cluster) {
     return layer.sites().addressOn(node).address().isIpv4()
         ? "ExecStop=-/sbin/sysctl --quiet net/ipv4/conf/%s/promote_secondaries=1\n"
-            .formatted(device(layer, node, cluster))
+            .formatted(layer.sites().deviceOn(node, cluster))
         : "";
   }
 
@@ -104,8 +100,11 @@ final class AddressUnit {
   // as in IPaddr2 (arp_count): a router that misses them all may keep the old MAC address for
   // hours.
   private static String start(Layer.Address layer, NodeName node, Cluster cluster) {
+    if (layer.sites().networkOn(node).isEmpty()) {
+      return "ExecStart=/sbin/ip address replace " + onInterface(layer, node, cluster) + "\n";
+    }
     String address = layer.sites().addressOn(node).address().toString();
-    String device = device(layer, node, cluster);
+    String device = layer.sites().deviceOn(node, cluster);
     return layer.sites().addressOn(node).address().isIpv4()
         ? """
           ExecStartPre=/bin/sh -c 'ask() { arping -D -q -c 1 -w 1 -I %2$s %1$s; }; ask & sleep 0.2; ask && wait $$!'

@@ -190,7 +190,7 @@ record Balancer(Layer.Address layer, int number, Context context) {
   private record Server(NodeName node, IpAddress at) {}
 
   private List<Server> servers() {
-    Network network = cluster().network(layer.sites().first().network());
+    Network network = cluster().network(layer.sites().first().network().orElseThrow());
     List<Server> servers = new ArrayList<>();
     for (NodeName node : cluster().nodesOf(layer)) {
       Optional<IpAddress> inside = network.addressOf(cluster().node(node));

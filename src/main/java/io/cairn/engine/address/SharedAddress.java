@@ -161,7 +161,7 @@ record SharedAddress(Layer.Address layer, Context context) {
   // delays the takeover from a node whose check fails (keepalived 2.2.7, vrrp_state_backup).
   // Version 2.3.3 rejects the link /bin/sh as an insecure script, and runs without the check.
   private String configuration(NodeName node) {
-    Network network = cluster().network(layer.sites().first().network());
+    Network network = cluster().network(layer.sites().first().network().orElseThrow());
     return """
         global_defs {
           enable_script_security

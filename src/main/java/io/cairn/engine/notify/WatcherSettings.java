@@ -1,5 +1,6 @@
 package io.cairn.engine.notify;
 
+import io.cairn.engine.Alerting;
 import io.cairn.engine.Engines;
 import io.cairn.engine.LayerEngine;
 import io.cairn.engine.fact.DeviceNames;
@@ -17,6 +18,7 @@ import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.node.Node;
 import io.cairn.graph.policy.Failover;
 import io.cairn.graph.policy.Notify;
+import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +55,8 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
                 + function("each_resource", on(Layer.Drbd.class).map(this::resource))
                 + function("each_pool", on(Layer.ThinPool.class).map(this::pool))
                 + function("each_standby", on(Layer.Top.class).flatMap(this::standby))
-                + function("each_workload", on(Layer.Top.class).flatMap(this::workload)))
+                + function("each_workload", on(Layer.Top.class).flatMap(this::workload))
+                + conditions())
         .withMode("0600");
   }
 
@@ -69,7 +72,37 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
     if (members.contains(node)) {
       checks.addAll(List.of("membership", "bans", "takeovers", "standbys"));
     }
+    if (!alerts().isEmpty()) {
+      checks.add("conditions");
+    }
     return checks;
+  }
+
+  private List<Alerting.Alert> alerts() {
+    return engines
+        .implementing(Alerting.class)
+        .flatMap(engine -> engine.alerts(node, cluster).stream())
+        .toList();
+  }
+
+  private String conditions() {
+    return alerts().isEmpty()
+        ? ""
+        : Script.resource(WatcherSettings.class, "conditions.sh").text()
+            + function("each_condition", alerts().stream().map(WatcherSettings::condition));
+  }
+
+  /** The arguments of {@code check_condition}. */
+  private static List<String> condition(Alerting.Alert alert) {
+    return List.of(
+        alert.layer().text(),
+        alert.severity(),
+        alert.raised().event(),
+        alert.raised().title(),
+        alert.resolved().event(),
+        alert.resolved().title(),
+        alert.script(),
+        Long.toString(alert.patience().toSeconds()));
   }
 
   /** The nodes that run Pacemaker. */

@@ -69,7 +69,7 @@ record AgentSettings(Members members, NodeName node, Engines engines) {
         .flatMap(
             layer ->
                 switch (layer) {
-                  case Layer.Address address -> Stream.of(address.sites().networkOn(node));
+                  case Layer.Address address -> address.sites().networkOn(node).stream();
                   case Layer.Guest guest -> guest.nics().stream().map(GuestNic::network);
                   case Layer.Existing _,
                       Layer.Partition _,

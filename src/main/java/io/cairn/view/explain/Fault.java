@@ -142,7 +142,11 @@ public sealed interface Fault {
      */
     boolean serves(Layer layer, Cluster cluster) {
       return switch (layer) {
-        case Layer.Address address -> carries(address.sites().networkOn(node));
+        case Layer.Address address ->
+            address.sites().networkOn(node)
+                .map(this::carries)
+                .orElseGet(
+                    () -> cluster.node(node).ssh().address().filter(this::carries).isPresent());
         case Layer.Guest guest -> guest.nics().stream().anyMatch(one -> carries(one.network()));
         case Application service ->
             cluster.floatingIp(service).isEmpty()

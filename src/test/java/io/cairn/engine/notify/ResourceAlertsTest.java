@@ -57,6 +57,28 @@ class ResourceAlertsTest {
   }
 
   @Test
+  void aFailingRouteIsReportedOnce() throws IOException {
+    String file =
+        WatchedNode.MANUAL.replace(
+            "backup: {",
+            "  ip: { type: vip, over: data, address: 192.0.2.77, route: { run: put, check: get } }\nbackup: {");
+    assertThat(
+            run(
+                file,
+                "db1",
+                """
+    tool systemctl ''; mkdir /run/cairn-route-ip
+    echo failed > /run/cairn-route-ip/state; pass 160
+    echo routed > /run/cairn-route-ip/state; pass 60
+    """))
+        .isEqualTo(
+            """
+    120 critical route-failed: the route of ip to db1 has failed [cairn status]
+    210 ok route-recovered: the route of ip no longer fails on db1 []
+    """);
+  }
+
+  @Test
   void theSecondNodeLeavesAStoppedPairToTheFirst() throws IOException {
     assertThat(
             run(AUTOMATIC, "db2", "drbd Connected Secondary/Secondary UpToDate/UpToDate; pass 610"))
