@@ -129,6 +129,8 @@ public enum Code implements MessageCode {
       "DRBD-50", "A resource must be primary before it joins a running one"),
   DRBD_UNPROVED_REPLICA("DRBD-51", "The only attached replica may be stale"),
   DRBD_OUTDATED_SCRIPT("DRBD-52", "The node's DRBD script needs an update"),
+  DRBD_LAG("DRBD-90", "The replica at the other site is too far behind"),
+  DRBD_LAG_UNKNOWN("DRBD-91", "The lag of the replica at the other site is unknown"),
 
   EXPORT_FOREIGN("EXPORT-01", "The node's server has exports of its own"),
   EXPORT_NO_SECRET("EXPORT-02", "Password is not set"),

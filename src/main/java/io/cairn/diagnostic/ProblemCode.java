@@ -90,6 +90,7 @@ public enum ProblemCode implements MessageCode {
   ROUTE_REFUSED("FILE-262", MEANING, "This floating IP cannot have a 'route'"),
   ROUTE_MISSING("FILE-263", MEANING, "A route command is missing"),
   ROUTE_NETWORK("FILE-264", MEANING, "Only a single routed address needs no network"),
+  LAG_OF_PAIR("FILE-265", MEANING, "Only a third replica has a limit for its lag"),
   TIMER_JOB("FILE-230", MEANING, "A timer needs either 'run' with 'every', or 'unit'"),
   TIMER_STORAGE("FILE-231", MEANING, "A timer needs a file system that one node mounts"),
   TIMER_ADOPTED("FILE-232", MEANING, "A timer cannot be part of a hand-over"),

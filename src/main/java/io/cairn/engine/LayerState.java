@@ -124,6 +124,30 @@ public record LayerState(
    *
    * @param isConnected whether it has a connection to its peer; without one, a disk that is
    *     UpToDate may still lack the peer's latest writes
+   * @param lag on the primary of a stacked resource
    */
-  public record Replica(DiskState disk, boolean isConnected) {}
+  public record Replica(DiskState disk, boolean isConnected, Optional<Lag> lag) {}
+
+  /**
+   * How far the peer is behind. An empty figure is unknown.
+   *
+   * @param isReplicating whether the peer is consistent, and lacks only writes in flight
+   * @param age that of the oldest write in flight, or else the time since the peer was up to date
+   */
+  public record Lag(
+      NodeName peer, boolean isReplicating, Optional<Size> size, Optional<Duration> age) {
+    /** As in {@code dr is behind by 12 MiB and 40 s}. */
+    public String words() {
+      return "%s is behind by %s and %s"
+          .formatted(
+              peer,
+              size.map(Size::toString).orElse("an unknown amount"),
+              age.map(time -> time.toSeconds() + " s").orElse("an unknown time"));
+    }
+  }
+
+  /** How far this node's peer is behind, where that is measured. */
+  public Optional<Lag> lag() {
+    return replica.flatMap(Replica::lag);
+  }
 }

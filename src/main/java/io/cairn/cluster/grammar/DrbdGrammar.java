@@ -10,12 +10,14 @@ import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Readiness;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NetworkName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.DrbdOptions;
 import io.cairn.graph.storage.PerPeer;
 import io.cairn.graph.unit.Size;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -26,6 +28,7 @@ import java.util.function.Function;
 /** The grammar of the DRBD type. */
 public final class DrbdGrammar {
   public static final String PRIMARIES = "primaries";
+  public static final String MAX_LAG = "max-lag";
 
   static final LayerType DRBD =
       new LayerType(
@@ -91,6 +94,12 @@ public final class DrbdGrammar {
                       "The congestion policy when writes exceed the link's bandwidth: with block, writers wait; with pull-ahead, the"
                           + " peer falls behind and is resynced later. pull-ahead requires protocol A.",
                       "pull-ahead"),
+                  Key.optional(
+                      MAX_LAG,
+                      new Shape.Text(TextRule.READY_TIMEOUT),
+                      "no limit",
+                      "With three nodes: how far the third replica may be [behind](../monitoring.md#lag-of-the-third-replica) before `status` warns and `notify` alerts: 10s to 1h.",
+                      "5m"),
                   Key.optional(
                       "rate",
                       new Shape.ByNode(new Shape.Text(TextRule.SIZE)),
@@ -181,6 +190,10 @@ public final class DrbdGrammar {
           throw new IllegalStateException("This is a bug in Cairn: " + key);
       case null -> usual;
     };
+  }
+
+  static Optional<Duration> maxLag(Value.Fields layer) {
+    return layer.word(MAX_LAG).flatMap(word -> Readiness.parseTimeout(word.text()));
   }
 
   /** Whether the resource is dual-primary. */

@@ -85,7 +85,8 @@ public final class GraphBuilder {
                 .map(this::openStack),
             draft.file().word("adopt").filter(word -> isTrue(word.text())).isPresent(),
             draft.file().word("protect").map(word -> new LayerName(word.text())));
-    return StackedResourceExpansion.expanded(plain, movingAddresses());
+    return StackedResourceExpansion.expanded(
+        plain, movingAddresses(), name -> DrbdGrammar.maxLag(draft.layer(name.text())));
   }
 
   private Provider openStack(Value.Fields cloud) {

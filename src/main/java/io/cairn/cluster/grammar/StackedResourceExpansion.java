@@ -10,12 +10,14 @@ import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.node.Network;
 import io.cairn.graph.storage.DrbdOptions;
 import io.cairn.graph.storage.NearPair;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -41,7 +43,10 @@ public final class StackedResourceExpansion {
    *
    * @param addresses the floating IP of each layer that has one
    */
-  static Cluster expanded(Cluster plain, Map<LayerName, IpAddress> addresses) {
+  static Cluster expanded(
+      Cluster plain,
+      Map<LayerName, IpAddress> addresses,
+      Function<LayerName, Optional<Duration>> maxLag) {
     SequencedMap<LayerName, Layer> layers = new LinkedHashMap<>();
     for (Layer layer : plain.layers().values()) {
       Optional<IpAddress> address = Optional.ofNullable(addresses.get(layer.name()));
@@ -49,11 +54,15 @@ public final class StackedResourceExpansion {
       if (layer instanceof Layer.Drbd drbd && address.isPresent() && nodes.size() == NODES) {
         Optional<Layer.Drbd> named = named(drbd, plain);
         if (named.isPresent()) {
-          layers.put(layer.name(), over(named.get(), drbd, plain, address.get()));
+          layers.put(
+              layer.name(),
+              over(named.get(), drbd, plain, address.get(), maxLag.apply(layer.name())));
         } else {
           Layer.Drbd lower = lower(drbd, nodes.subList(0, 2));
           layers.put(lower.name(), lower);
-          layers.put(layer.name(), upper(drbd, plain, lower.name(), address.get()));
+          layers.put(
+              layer.name(),
+              upper(drbd, plain, lower.name(), address.get(), maxLag.apply(layer.name())));
         }
       } else {
         layers.put(layer.name(), layer);
@@ -71,7 +80,11 @@ public final class StackedResourceExpansion {
 
   /** Lists the pair first, as for an implicit lower resource. */
   private static Layer.Drbd over(
-      Layer.Drbd lower, Layer.Drbd declared, Cluster plain, IpAddress address) {
+      Layer.Drbd lower,
+      Layer.Drbd declared,
+      Cluster plain,
+      IpAddress address,
+      Optional<Duration> maxLag) {
     List<NodeName> nodes = new ArrayList<>(plain.nodesOf(lower));
     plain.nodesOf(declared).stream().filter(node -> !nodes.contains(node)).forEach(nodes::add);
     return new Layer.Drbd(
@@ -82,7 +95,7 @@ public final class StackedResourceExpansion {
         declared.source(),
         siteLink(plain, nodes.getLast(), address).or(declared::network),
         declared.options(),
-        Optional.of(new NearPair(lower.name(), address)));
+        Optional.of(new NearPair(lower.name(), address, maxLag)));
   }
 
   private static Layer.Drbd lower(Layer.Drbd declared, List<NodeName> pair) {
@@ -105,7 +118,7 @@ public final class StackedResourceExpansion {
   }
 
   private static Layer.Drbd upper(
-      Layer.Drbd declared, Cluster plain, LayerName lower, IpAddress address) {
+      Layer.Drbd declared, Cluster plain, LayerName lower, IpAddress address, Optional<Duration> maxLag) {
     List<NodeName> nodes = plain.nodesOf(declared);
     NodeName far = nodes.getLast();
     Map<NodeName, Below.Local> over = new LinkedHashMap<>();
@@ -119,7 +132,7 @@ public final class StackedResourceExpansion {
         declared.source(),
         siteLink(plain, nodes.getLast(), address).or(declared::network),
         declared.options(),
-        Optional.of(new NearPair(lower, address)));
+        Optional.of(new NearPair(lower, address, maxLag)));
   }
 
   /** The floating IP's network, if it is a tunnel, or if the third node is routed to it. */

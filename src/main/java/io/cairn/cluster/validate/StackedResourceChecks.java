@@ -2,6 +2,7 @@ package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.DraftStack;
+import io.cairn.cluster.grammar.DrbdGrammar;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.grammar.StackedResourceExpansion;
 import io.cairn.cluster.grammar.StackedResourceSyntax;
@@ -34,8 +35,22 @@ final class StackedResourceChecks {
                 layer.word("address").ifPresent(word -> address(name, layer, word));
                 StackedResourceSyntax.of(draft, layer)
                     .ifPresent(pair -> ofTheTwoAlone(layer, pair));
+                layer.word(DrbdGrammar.MAX_LAG).ifPresent(word -> maxLag(name, word));
               }
             });
+  }
+
+  private void maxLag(String name, Value.Word word) {
+    stack
+        .nodesOf(name)
+        .filter(nodes -> nodes.size() < StackedResourceExpansion.NODES)
+        .ifPresent(
+            nodes ->
+                problems.add(
+                    problems
+                        .at(ProblemCode.LAG_OF_PAIR, word.at())
+                        .saw("'" + name + "' on " + String.join(", ", nodes), "three nodes")
+                        .correct("leave 'max-lag' out")));
   }
 
   private void address(String name, Value.Fields layer, Value.Word word) {

@@ -2,6 +2,7 @@ package io.cairn.engine.drbd;
 
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Activatable;
+import io.cairn.engine.Alerting;
 import io.cairn.engine.BlockConsumer;
 import io.cairn.engine.BlockProvider;
 import io.cairn.engine.Context;
@@ -51,7 +52,7 @@ import java.util.Optional;
 
 /** The engine for DRBD: block devices replicated between nodes. */
 public final class DrbdEngine
-    implements Activatable, BlockProvider, BlockConsumer, NodeLifecycle, Measured {
+    implements Activatable, BlockProvider, BlockConsumer, NodeLifecycle, Measured, Alerting {
   @Override
   public String name() {
     return "drbd";
@@ -229,6 +230,13 @@ public final class DrbdEngine
   @Override
   public List<LayerState> states(Context context) {
     return views(context).stream().flatMap(view -> DrbdStates.of(view, context)).toList();
+  }
+
+  @Override
+  public List<Alerting.Alert> alerts(NodeName node, Cluster cluster) {
+    return DeclaredResources.on(cluster, node).stream()
+        .flatMap(resource -> new ReplicaLag(resource).alert(node).stream())
+        .toList();
   }
 
   @Override

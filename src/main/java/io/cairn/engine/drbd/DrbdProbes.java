@@ -87,7 +87,7 @@ final class DrbdProbes {
       probes.add(
           new Probe(
                   DrbdFacts.resourceProbe(resource.name()),
-                  "blocked=\n" + script,
+                  new ReplicaLag(resource).probe() + "blocked=\n" + script,
                   units(resource.name()))
               .withFallback("blocked='reading it blocks'\n" + script));
       DrbdUnits.files(resource, node, cluster).forEach(file -> probes.add(file.probe()));

@@ -12,6 +12,7 @@ import io.cairn.engine.Measured;
 import io.cairn.engine.Measured.Measurement;
 import io.cairn.engine.drbd.check.DrbdRules;
 import io.cairn.engine.drbd.plan.ResourceView;
+import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.drbd.state.ProcDrbd;
 import io.cairn.engine.drbd.state.Role;
 import io.cairn.graph.name.NodeName;
@@ -35,7 +36,7 @@ final class DrbdStates {
         .map(
             node ->
                 view.on(node)
-                    .map(on -> state(view, on, about(findings, node, view)))
+                    .map(on -> state(view, on, about(findings, node, view), context))
                     .or(() -> idle(view, node))
                     .orElseGet(() -> unknown(view, node)));
   }
@@ -97,7 +98,7 @@ final class DrbdStates {
   }
 
   private static LayerState state(
-      ResourceView view, ResourceView.OnNode on, List<Finding> findings) {
+      ResourceView view, ResourceView.OnNode on, List<Finding> findings, Context context) {
     if (on.minor().isEmpty()) {
       boolean isMade = view.file(on.node()).isPresent();
       return new LayerState(
@@ -114,17 +115,26 @@ final class DrbdStates {
         findings.stream()
             .flatMap(finding -> Optional.ofNullable(APART.get(finding.kind())).stream())
             .findFirst();
+    Optional<LayerState.Lag> lag =
+        context
+            .facts(on.node())
+            .flatMap(facts -> facts.reply(DrbdFacts.resourceProbe(view.name())))
+            .flatMap(reply -> ReplicaLag.parse(reply.out(), view.peerOf(on.node())));
+    Optional<Finding> late =
+        lag.flatMap(each -> new ReplicaLag(view.declared()).finding(each, on.node()));
+    Health health = health(minor, apart.isPresent());
+    boolean isLate = late.filter(finding -> finding.is(Code.DRBD_LAG)).isPresent();
     LayerState state =
         new LayerState(
             view.name(),
             on.node(),
-            health(minor, apart.isPresent()),
+            isLate && health != Health.FAILED ? Health.DEGRADED : health,
             activity(minor.role().local()),
-            detail(minor, apart),
+            detail(minor, apart) + (isLate ? ", past max-lag" : ""),
             Optional.empty(),
-            findings,
+            Stream.concat(findings.stream(), late.stream()).toList(),
             Optional.empty(),
-            Optional.of(new LayerState.Replica(minor.disk().local(), minor.isConnected())));
+            Optional.of(new LayerState.Replica(minor.disk().local(), minor.isConnected(), lag)));
     return minor.progress().map(p -> state.with(p.as(what(view, on.node(), minor)))).orElse(state);
   }
 

@@ -16,6 +16,8 @@ enum Metric {
   LAYER_SIZE("layer_size_bytes", "The total space of a file system, pool or volume group."),
   SYNC_PROGRESS("layer_sync_ratio", "The progress of a running resync or verification."),
   OUT_OF_SYNC("drbd_out_of_sync_bytes", "The data that DRBD has marked as out of sync."),
+  LAG_BYTES("drbd_lag_bytes", "The data that the replica at the other site lacks."),
+  LAG_SECONDS("drbd_lag_seconds", "The time by which the replica at the other site is behind."),
   LAST_BACKUP(
       "backup_last_success_timestamp_seconds",
       "The start of the layer's last complete backup; 0 if there is none."),

@@ -87,6 +87,14 @@ public final class Metrics {
               add(Metric.LAYER_SIZE, labels, (double) fill.total().bytes());
             });
     state.sync().ifPresent(sync -> add(Metric.SYNC_PROGRESS, labels, sync.percent() / 100.0));
+    state
+        .lag()
+        .flatMap(LayerState.Lag::size)
+        .ifPresent(size -> add(Metric.LAG_BYTES, labels, (double) size.bytes()));
+    state
+        .lag()
+        .flatMap(LayerState.Lag::age)
+        .ifPresent(age -> add(Metric.LAG_SECONDS, labels, (double) age.toSeconds()));
   }
 
   private void measured(Measurement figure) {

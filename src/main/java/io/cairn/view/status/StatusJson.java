@@ -102,7 +102,16 @@ public final class StatusJson {
                               .put("measuredOver", pace.measured().toSeconds()));
             });
     state.sync().ifPresent(sync -> json.set("sync", sync(sync)));
+    state.lag().ifPresent(lag -> json.set("lag", lag(lag)));
     return json.set("findings", FindingJson.array(state.findings()));
+  }
+
+  private static JsonNode lag(LayerState.Lag lag) {
+    ObjectNode json =
+        Json.object().put("peer", lag.peer().text()).put("replicating", lag.isReplicating());
+    lag.size().ifPresent(size -> json.put("bytes", size.bytes()));
+    lag.age().ifPresent(age -> json.put("seconds", age.toSeconds()));
+    return json;
   }
 
   private static JsonNode sync(LayerState.Sync sync) {

@@ -61,6 +61,7 @@ public final class StatusText {
     lines.addAll(nodes());
     lines.add("");
     lines.addAll(layers());
+    lines.addAll(lags());
     lines.addAll(backups());
     List<String> wrong = wrong();
     if (!wrong.isEmpty()) {
@@ -68,6 +69,19 @@ public final class StatusText {
       lines.addAll(wrong);
     }
     return lines;
+  }
+
+  private List<String> lags() {
+    List<String> lines =
+        status.shownLayers().stream()
+            .flatMap(
+                layer ->
+                    status.nodesOf(layer).stream()
+                        .flatMap(node -> status.state(layer.name(), node).stream()))
+            .flatMap(state -> state.lag().map(lag -> state.layer() + " on " + lag.words()).stream())
+            .flatMap(text -> Prose.wrap(text, screen.width()).stream())
+            .toList();
+    return lines.isEmpty() ? lines : Stream.concat(Stream.of(""), lines.stream()).toList();
   }
 
   private List<String> backups() {
