@@ -9,6 +9,7 @@ import io.cairn.engine.Context;
 import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.load.Load;
@@ -87,6 +88,7 @@ public record RunLoad(
       case Layer.Existing _,
           Layer.Partition _,
           Layer.Raid _,
+          Luks _,
           Layer.Lvm _,
           Layer.Drbd _,
           Layer.Top _ ->

@@ -23,6 +23,7 @@ import io.cairn.cli.command.InitCommand;
 import io.cairn.cli.command.LabCommand;
 import io.cairn.cli.command.LoadCommand;
 import io.cairn.cli.command.LogsCommand;
+import io.cairn.cli.command.LuksCommand;
 import io.cairn.cli.command.MaintainCommand;
 import io.cairn.cli.command.MoveCommand;
 import io.cairn.cli.command.NotifyCommand;
@@ -120,6 +121,7 @@ public final class Cairn implements Callable<Integer>, RootCommand {
           SnapshotCommand.class,
           CloneCommand.class,
           BackupCommand.class,
+          LuksCommand.class,
           FailoverCommand.class,
           RejoinCommand.class,
           ReplaceCommand.class,

@@ -210,6 +210,16 @@ public enum Code implements MessageCode {
   KVM_DISK_STILL_ATTACHED("KVM-09", "Volume is still a disk of a running virtual machine"),
   KVM_BOOT_DISK_CHANGES("KVM-10", "Further disk of a virtual machine is declared as its boot disk"),
 
+  LUKS_LOCKED("LUKS-01", "Encrypted device is locked"),
+  LUKS_STANDBY_WAITS("LUKS-02", "A standby waits for its key"),
+  LUKS_NOT_BLANK("LUKS-03", "Device to encrypt is not blank"),
+  LUKS_UNREADABLE("LUKS-04", "Encrypted device could not be read"),
+  LUKS_STALE_MAPPING("LUKS-05", "Encrypted device is open on a former disk"),
+  LUKS_KEYS_DIFFER("LUKS-06", "The nodes have different keys"),
+  LUKS_NO_TPM("LUKS-07", "The node has no TPM"),
+  LUKS_NEXT_BOOT("LUKS-08", "The node may not unlock at its next boot"),
+  LUKS_KEY_FILE("LUKS-09", "The key is stored on the system disk"),
+
   LVM_NO_ANSWER("LVM-01", "LVM does not answer"),
   LVM_DUPLICATE_PV("LVM-02", "Duplicate physical volume"),
   LVM_PV_MISSING("LVM-03", "Physical volume missing"),

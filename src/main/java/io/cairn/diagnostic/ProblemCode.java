@@ -91,6 +91,8 @@ public enum ProblemCode implements MessageCode {
   ROUTE_MISSING("FILE-263", MEANING, "A route command is missing"),
   ROUTE_NETWORK("FILE-264", MEANING, "Only a single routed address needs no network"),
   LAG_OF_PAIR("FILE-265", MEANING, "Only a third replica has a limit for its lag"),
+  LUKS_KEY_SERVER("FILE-240", MEANING, "'unlock: tang' needs a separate key server"),
+  LUKS_PLACE("FILE-241", MEANING, "Encryption is not supported in this place"),
   TIMER_JOB("FILE-230", MEANING, "A timer needs either 'run' with 'every', or 'unit'"),
   TIMER_STORAGE("FILE-231", MEANING, "A timer needs a file system that one node mounts"),
   TIMER_ADOPTED("FILE-232", MEANING, "A timer cannot be part of a hand-over"),

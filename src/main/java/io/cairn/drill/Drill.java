@@ -5,6 +5,7 @@ import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.node.Fence;
@@ -255,6 +256,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
                   case Layer.Existing _,
                       Layer.Partition _,
                       Layer.Raid _,
+                      Luks _,
                       Layer.Lvm _,
                       Layer.Drbd _,
                       Layer.FileSystem _,

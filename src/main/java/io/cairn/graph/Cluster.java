@@ -464,6 +464,7 @@ public final class Cluster {
       case Layer.Existing _,
           Layer.Partition _,
           Layer.Raid _,
+          Luks _,
           Layer.Lvm _,
           Layer.FileSystem _,
           Layer.Top _ ->

@@ -85,6 +85,7 @@ public final class KnownSizes {
       case Layer.LogicalVolume volume -> volume(volume, volume.size());
       case Layer.ThinPool pool -> volume(pool, pool.size());
       case Layer.ThinVolume volume -> Optional.of(Extents.holding(volume.size()).size());
+      case Luks _ -> all(layer).map(List::getFirst).map(Luks::usable);
       case Layer.Drbd _, Layer.FileSystem _ -> all(layer).map(List::getFirst);
       case Layer.Existing _, Layer.Top _ -> Optional.empty();
     };

@@ -28,7 +28,15 @@ import java.util.stream.Stream;
  *
  * <p>The set is sealed, so that the compiler finds every place that must handle a new type.
  */
-public sealed interface Layer {
+public sealed interface Layer
+    permits Layer.Existing,
+        Layer.Partition,
+        Layer.Raid,
+        Layer.Lvm,
+        Layer.Drbd,
+        Layer.FileSystem,
+        Layer.Top,
+        Luks {
   /** Its name, unique in the cluster. */
   LayerName name();
 

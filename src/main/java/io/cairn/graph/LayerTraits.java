@@ -30,6 +30,7 @@ public final class LayerTraits {
     return switch (layer) {
       // the size also depends on the other members, or on the peer
       case Layer.Raid _, Layer.Drbd _ -> false;
+      case Luks _ -> true;
       // these have a size of their own
       case Layer.Existing _, Layer.Partition _, Layer.Lvm _ -> false;
       // these provide no device
@@ -44,6 +45,7 @@ public final class LayerTraits {
       case Layer.Existing _,
           Layer.Partition _,
           Layer.Raid _,
+          Luks _,
           Layer.Lvm _,
           Layer.FileSystem _,
           Layer.Top _ ->
@@ -58,6 +60,7 @@ public final class LayerTraits {
       case Layer.Existing _,
           Layer.Partition _,
           Layer.Raid _,
+          Luks _,
           Layer.Lvm _,
           Layer.FileSystem _,
           Layer.Top _ ->
@@ -73,7 +76,8 @@ public final class LayerTraits {
     return switch (layer) {
       case Layer.Existing _, Layer.Partition _ -> true;
       case Layer.VolumeGroup group -> group.isExisting();
-      case Layer.Raid _, Layer.InGroup _, Layer.Drbd _, Layer.FileSystem _, Layer.Top _ -> false;
+      case Layer.Raid _, Luks _, Layer.InGroup _, Layer.Drbd _, Layer.FileSystem _, Layer.Top _ ->
+          false;
     };
   }
 
@@ -83,7 +87,7 @@ public final class LayerTraits {
       case Layer.FileSystem _ -> BackupData.FILES;
       case Layer.GlusterMount _ -> BackupData.NETWORK_FILES;
       case Layer.Machine _ -> BackupData.BOOT_DISK;
-      case Layer.Volume _, Layer.Drbd _ -> BackupData.BLOCKS;
+      case Layer.Volume _, Layer.Drbd _, Luks _ -> BackupData.BLOCKS;
       case Layer.Existing _,
           Layer.Partition _,
           Layer.Raid _,
@@ -101,6 +105,7 @@ public final class LayerTraits {
       case Layer.Existing _,
           Layer.Partition _,
           Layer.Raid _,
+          Luks _,
           Layer.Lvm _,
           Layer.Drbd _,
           Layer.FileSystem _,
@@ -117,6 +122,7 @@ public final class LayerTraits {
       case Layer.Existing _,
           Layer.Partition _,
           Layer.Raid _,
+          Luks _,
           Layer.Lvm _,
           Layer.Drbd _,
           Layer.Top _ ->

@@ -45,6 +45,7 @@ public sealed interface Mobility {
       case Layer.Existing _,
           Layer.Partition _,
           Layer.Raid _,
+          Luks _,
           Layer.Lvm _,
           Layer.FileSystem _,
           Layer.Top _ ->

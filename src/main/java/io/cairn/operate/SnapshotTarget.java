@@ -6,6 +6,7 @@ import io.cairn.engine.lvm.VolumeSnapshots;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.Neighbors;
 import io.cairn.graph.VmDisks;
 import io.cairn.graph.name.LayerName;
@@ -64,6 +65,18 @@ sealed interface SnapshotTarget {
 
   /** The snapshot target of a layer. */
   static SnapshotTarget of(Layer layer, Context context) {
+    SnapshotTarget target = unchecked(layer, context);
+    return target instanceof Volumes volumes
+            && volumes.all().stream()
+                .anyMatch(volume -> !Luks.among(context.cluster().upFrom(volume)).isEmpty())
+        ? new Nothing(
+            layer.name()
+                + " has its data on a volume below an encrypted device, which Cairn does not snapshot.",
+            "Put the volume group over the luks layer, or use btrfs.")
+        : target;
+  }
+
+  private static SnapshotTarget unchecked(Layer layer, Context context) {
     Cluster cluster = context.cluster();
     return switch (layer) {
       case Layer.FileSystem fileSystem ->
@@ -88,6 +101,7 @@ sealed interface SnapshotTarget {
       case Layer.Existing _,
           Layer.Partition _,
           Layer.Raid _,
+          Luks _,
           Layer.VolumeGroup _,
           Layer.ThinPool _ ->
           nothing(layer.name() + " is of type " + layer.type() + ", which has no snapshots.");

@@ -4,6 +4,7 @@ import io.cairn.graph.Below;
 import io.cairn.graph.Cache;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.storage.AutoExtend;
 import io.cairn.graph.storage.VolumeSize;
 import io.cairn.graph.unit.Size;
@@ -43,7 +44,7 @@ public final class LayerWords {
       case Layer.Drbd drbd -> List.of("protocol " + drbd.options().protocol());
       case Layer.FileSystem fileSystem -> List.of(fileSystem.mount());
       case Layer.Top top -> top.label().stream().toList();
-      case Layer.Existing _, Layer.Partition _, Layer.Raid _, Layer.VolumeGroup _ ->
+      case Layer.Existing _, Layer.Partition _, Layer.Raid _, Luks _, Layer.VolumeGroup _ ->
           size.map(Size::toString).stream().toList();
     };
   }
@@ -85,6 +86,7 @@ public final class LayerWords {
       case Layer.Existing _,
           Layer.Partition _,
           Layer.Raid _,
+          Luks _,
           Layer.VolumeGroup _,
           Layer.ThinVolume _,
           Layer.Drbd _,

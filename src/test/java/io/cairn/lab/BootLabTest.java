@@ -35,6 +35,7 @@ class BootLabTest {
           "xen.yaml",
           "cloud.yaml",
           "ha.yaml",
+          "encrypted.yaml",
           "gfs2.yaml",
           "gluster.yaml",
           "backup.yaml",

@@ -40,6 +40,7 @@ final class MessagesPage {
           Map.entry("GL", "GlusterFS volumes"),
           Map.entry("HA", "automatic failover"),
           Map.entry("KVM", "virtual machines"),
+          Map.entry("LUKS", "encrypted devices"),
           Map.entry("LVM", "volume groups, volumes, pools, caches"),
           Map.entry("LXC", "containers"),
           Map.entry("NET", "networks"),

@@ -44,6 +44,11 @@ public final class Replay {
     return new Observed(nodes);
   }
 
+  /** What a survey asks the node. */
+  public static List<Probe> probes(Cluster cluster, NodeName node, Engines engines) {
+    return new Surveyor(engines, Clock.systemUTC()).probes(cluster, node);
+  }
+
   private static Set<String> names(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files
@@ -55,7 +60,7 @@ public final class Replay {
   // one at a time: each node was asked at a time of its own
   private static NodeSurvey survey(Path file, NodeName node, Cluster cluster, Engines engines)
       throws IOException {
-    List<Probe> probes = new Surveyor(engines, Clock.systemUTC()).probes(cluster, node);
+    List<Probe> probes = probes(cluster, node, engines);
     RecordedNode recorded = RecordedNode.parse(RecordingBase.read(file));
     if (recorded instanceof RecordedNode.Answered(_, var replies, var unanswered)) {
       assertThat(Stream.concat(replies.keySet().stream(), unanswered.keySet().stream()))

@@ -12,7 +12,7 @@ layers:
   disk: { type: lv, over: vg, size: 1G }
   data: { type: ext4, over: lv, mount: /srv/data }
   ip: { type: vip, over: r0, network: lan, address: 10.1.0.30/24 }
-  crypt: { type: luks, over: lv }
+  crypt: { type: dm-crypt, over: lv }
   home: { type: nfs, over: [data, ip], clients: ["*", host1], options: [fsid=0, crossmnt], path: /srv/data/home }
   docs: { type: smb, over: [data, ip], users: [Anna, "@staff"], realm: EXAMPLE }
   cron: { type: service, over: data, unit: cron.timer, ready: true, files: { /etc/a: { src: a, owner: "root:adm" } } }

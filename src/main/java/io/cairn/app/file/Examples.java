@@ -17,7 +17,7 @@ import java.util.Optional;
 public final class Examples {
   /** Their names, as help and completion show them. */
   public static final String NAMES =
-      "alerts|backup|cloud|compose|container|database|erp|erp-partitions|exports|files|gfs2|gluster|ha|machine|mariadb|services|single|sites|storage|vps|web|xen";
+      "alerts|backup|cloud|compose|container|database|encrypted|erp|erp-partitions|exports|files|gfs2|gluster|ha|machine|mariadb|services|single|sites|storage|vps|web|xen";
 
   private static final Map<String, List<String>> NEIGHBORS =
       Map.of("compose", List.of("notes/compose.yaml", "notes/.env", "notes/notes.php"));

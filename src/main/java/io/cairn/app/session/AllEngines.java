@@ -11,6 +11,7 @@ import io.cairn.engine.export.ExportEngine;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.firewall.FirewallEngine;
 import io.cairn.engine.gluster.GlusterEngine;
+import io.cairn.engine.luks.LuksEngine;
 import io.cairn.engine.lvm.ExistingVolumes;
 import io.cairn.engine.lvm.LvmEngine;
 import io.cairn.engine.lxc.LxcEngine;
@@ -46,6 +47,7 @@ public final class AllEngines {
                 new ExistingVolumes(),
                 new DiskEngine(),
                 new RaidEngine(),
+                new LuksEngine(),
                 new LvmEngine(),
                 new DrbdEngine(),
                 new FileSystemEngine(),

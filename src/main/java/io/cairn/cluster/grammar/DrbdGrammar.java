@@ -38,6 +38,7 @@ public final class DrbdGrammar {
               ProvidedKind.DISK,
               ProvidedKind.PARTITION,
               ProvidedKind.ARRAY,
+              ProvidedKind.ENCRYPTED,
               ProvidedKind.VOLUME,
               ProvidedKind.THIN),
           "DRBD replicates a block device of each node.",

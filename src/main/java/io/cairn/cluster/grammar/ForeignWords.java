@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /** Corrections for keys and values that other tools have, and for the documented limits. */
 final class ForeignWords {
-  private static final String NO_ENCRYPTION =
-      "Disk encryption is not supported: there is no layer for it, and Cairn unlocks no device at boot.";
+  private static final String ENCRYPTION =
+      "Encryption is a layer of its own: { type: luks, over: DEVICE }";
 
   private ForeignWords() {}
 
@@ -17,7 +17,7 @@ final class ForeignWords {
     String word = text.toLowerCase(Locale.ROOT);
     return Optional.of(
             switch (key + " " + word) {
-              case "type luks", "type luks2", "type crypt", "type dm-crypt" -> NO_ENCRYPTION;
+              case "type luks2", "type crypt", "type dm-crypt" -> ENCRYPTION;
               case "failover auto",
                   "failover pacemaker",
                   "failover true",
@@ -44,7 +44,7 @@ final class ForeignWords {
   static Optional<String> key(String name, List<String> known) {
     return Optional.of(
             switch (name) {
-              case "luks", "encrypt", "encrypted", "encryption" -> NO_ENCRYPTION;
+              case "luks", "encrypt", "encrypted", "encryption" -> ENCRYPTION;
               case "tpm" -> "A TPM is not supported.";
               case "password", "passwd" ->
                   "Leave the password out: the cluster file has no secrets. 'cairn apply' asks for those of fence devices and exports.";

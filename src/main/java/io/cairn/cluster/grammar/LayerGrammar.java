@@ -106,6 +106,7 @@ public final class LayerGrammar {
       Stream.of(
               List.of(PARTITION),
               VolumeGrammar.TYPES,
+              List.of(LuksGrammar.LUKS),
               List.of(DrbdGrammar.DRBD, BTRFS, EXT4, XFS, GFS2, ContainerGrammar.LXC),
               VmGrammar.TYPES,
               List.of(GlusterGrammar.GLUSTER),
@@ -149,6 +150,7 @@ public final class LayerGrammar {
             ProvidedKind.DISK,
             ProvidedKind.PARTITION,
             ProvidedKind.ARRAY,
+            ProvidedKind.ENCRYPTED,
             ProvidedKind.VOLUME,
             ProvidedKind.THIN,
             ProvidedKind.REPLICA),

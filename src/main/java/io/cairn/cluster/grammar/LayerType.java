@@ -54,6 +54,7 @@ public record LayerType(
     VOLUME("a volume"),
     POOL("a thin pool"),
     THIN("a thin volume"),
+    ENCRYPTED("an encrypted device"),
     REPLICA("a DRBD resource"),
     FILE_SYSTEM("a file system"),
     SHARED("a shared file system"),
@@ -76,7 +77,7 @@ public record LayerType(
     /** Whether at most one layer can be over it. Disks are checked per partition instead. */
     public boolean isExclusive() {
       return switch (this) {
-        case PARTITION, ARRAY, VOLUME, THIN, REPLICA -> true;
+        case PARTITION, ARRAY, VOLUME, THIN, ENCRYPTED, REPLICA -> true;
         case DISK, GROUP, POOL, FILE_SYSTEM, SHARED, NOTHING, MACHINE, ADDRESS, TIMER, SERVICE ->
             false;
       };

@@ -313,6 +313,17 @@ public enum TextRule {
       "as in iqn.2026-01.com.example:host1, or eui. and 16 hexadecimal digits",
       "(?:iqn|IQN)\\.[0-9]{4}-[0-9]{2}\\.[A-Za-z0-9][A-Za-z0-9._:-]*|(?:eui|EUI)\\.[0-9A-Fa-f]{16}",
       _ -> true),
+  TANG(
+      "a node name or a URL",
+      "a node of the file, or a URL as in http://tang.example.com:7500",
+      "(?:"
+          + NodeName.REGEX
+          + ")|https?://"
+          + Patterns.HOST
+          + "(?::(?:"
+          + Patterns.PORT
+          + "))?(?:/[A-Za-z0-9._/-]*)?",
+      text -> text.contains("://") || NodeName.isValid(text)),
   WEBHOOK(
       "a webhook URL",
       "an HTTP or HTTPS URL, as in https://ntfy.example.com/cairn; or secret, for a URL with a token or a password",

@@ -93,6 +93,7 @@ final class TypoSuggestions {
           NUMERIC_OWNER,
           NFS_OPTION,
           IQN,
+          TANG,
           WEBHOOK,
           MAIL,
           UPS_DRIVER,

@@ -66,6 +66,7 @@ final class VolumeGrammar {
               ProvidedKind.DISK,
               ProvidedKind.PARTITION,
               ProvidedKind.ARRAY,
+              ProvidedKind.ENCRYPTED,
               ProvidedKind.VOLUME,
               ProvidedKind.THIN,
               ProvidedKind.REPLICA),

@@ -6,6 +6,7 @@ import io.cairn.cluster.grammar.GraphBuilder;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.VgLayout;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.storage.RaidLevel;
@@ -66,6 +67,8 @@ final class DeclaredSizes {
               .findFirst()
               .or(() -> layer.word("size").flatMap(word -> Size.parse(word.text())))
               .map(size -> Extents.holding(size).size());
+      case ENCRYPTED ->
+          Draft.over(layer, node).stream().findFirst().flatMap(this::of).map(Luks::usable);
       case REPLICA -> Draft.over(layer, node).stream().findFirst().flatMap(this::of);
       case DISK, GROUP, POOL, FILE_SYSTEM, SHARED, NOTHING, MACHINE, ADDRESS, TIMER, SERVICE ->
           Optional.empty();

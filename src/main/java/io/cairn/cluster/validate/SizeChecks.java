@@ -97,6 +97,7 @@ final class SizeChecks {
           case PARTITION, VOLUME, THIN -> true;
           case DISK,
               ARRAY,
+              ENCRYPTED,
               GROUP,
               POOL,
               REPLICA,

@@ -54,6 +54,7 @@ final class SnapshotChecks {
                 case DISK,
                     PARTITION,
                     ARRAY,
+                    ENCRYPTED,
                     GROUP,
                     VOLUME,
                     POOL,

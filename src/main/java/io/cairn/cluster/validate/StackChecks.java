@@ -124,6 +124,7 @@ final class StackChecks {
           case DISK,
               PARTITION,
               ARRAY,
+              ENCRYPTED,
               REPLICA,
               VOLUME,
               THIN,

@@ -33,6 +33,7 @@ public final class Validator {
     new StackedResourceChecks(draft, stack, problems).run();
     new VolumeNameChecks(draft, stack, problems).run();
     new ArrayChecks(draft, stack, problems).run();
+    new LuksChecks(draft, stack, problems).run();
     new ExistingChecks(draft, problems).run();
     new VolumeChecks(draft, stack, problems).run();
     new CapacityChecks(draft, stack, problems).run();

@@ -266,7 +266,7 @@ final class VolumeChecks {
                   .orElseGet(() -> physicalVolumes(layer, node))
                   .stream()
                   .allMatch(below -> isRedundant(below, node));
-      case GROUP, POOL, THIN ->
+      case GROUP, POOL, THIN, ENCRYPTED ->
           !Draft.isExisting(layer)
               && Draft.over(layer, node).stream().allMatch(below -> isRedundant(below, node));
       case DISK, PARTITION, FILE_SYSTEM, SHARED, NOTHING, MACHINE, ADDRESS, TIMER, SERVICE -> false;

@@ -124,6 +124,7 @@ final class VolumeNameChecks {
                 case GROUP -> group(name, layer);
                 case VOLUME, POOL, THIN -> volume(name, layer);
                 case DISK,
+                    ENCRYPTED,
                     PARTITION,
                     REPLICA,
                     FILE_SYSTEM,

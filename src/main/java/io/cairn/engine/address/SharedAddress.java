@@ -17,6 +17,7 @@ import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
@@ -141,6 +142,7 @@ record SharedAddress(Layer.Address layer, Context context) {
                       case Layer.Existing _,
                           Layer.Partition _,
                           Layer.Raid _,
+                          Luks _,
                           Layer.Lvm _,
                           Layer.Drbd _,
                           Layer.FileSystem _,

@@ -10,6 +10,7 @@ import io.cairn.engine.Measured.Measurement;
 import io.cairn.engine.NodeState;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Backup;
@@ -264,6 +265,7 @@ record BackupRules(Context context, Backup backup) {
       case Layer.Existing _,
           Layer.Partition _,
           Layer.Raid _,
+          Luks _,
           Layer.VolumeGroup _,
           Layer.ThinPool _,
           Layer.Top _ ->

@@ -7,6 +7,7 @@ import io.cairn.engine.BlockProvider;
 import io.cairn.engine.Context;
 import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Backup;
 import io.cairn.graph.storage.FileSystemFormat;
@@ -62,6 +63,7 @@ record SnapshotSpace(Context context, Backup backup, NodeName node) {
       case Layer.Existing _,
           Layer.Partition _,
           Layer.Raid _,
+          Luks _,
           Layer.VolumeGroup _,
           Layer.ThinPool _,
           Layer.ThinVolume _,

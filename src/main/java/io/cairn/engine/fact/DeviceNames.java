@@ -3,6 +3,7 @@ package io.cairn.engine.fact;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.ArrayName;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
@@ -24,6 +25,8 @@ public final class DeviceNames {
           Optional.of(new DevicePath("/dev/disk/by-partlabel/" + layer.name()));
       case Layer.Raid _ ->
           Optional.of(new DevicePath("/dev/disk/by-id/md-name-" + array(layer.name(), node)));
+      // not /dev/mapper/NAME, which drbd.sh takes for a logical volume after an interrupted growth
+      case Luks luks -> Optional.of(new DevicePath("/dev/disk/by-id/dm-name-" + luks.mapping()));
       case Layer.Volume _ -> group(layer, node, cluster).map(vg -> mapped(vg, layer.name()));
       case Layer.Existing existing -> Optional.of(existing(existing, node, cluster));
       // a DRBD minor number is allocated later; the others are not block devices

@@ -6,6 +6,7 @@ import io.cairn.engine.step.DeviceIdentity;
 import io.cairn.engine.step.Guard;
 import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
@@ -47,7 +48,7 @@ record FileSystemGuards(Layer.FileSystem layer, NodeName node, DevicePath device
 
   private List<Guard> isOf(Layer lower) {
     return switch (lower) {
-      case Layer.Partition _, Layer.Raid _, Layer.Existing _, Layer.Volume _ ->
+      case Layer.Partition _, Layer.Raid _, Luks _, Layer.Existing _, Layer.Volume _ ->
           List.of(isBlockDevice());
       case Layer.Drbd drbd -> DeviceIdentity.guards(drbd, device);
       case Layer.VolumeGroup _, Layer.ThinPool _, Layer.FileSystem _, Layer.Top _ ->

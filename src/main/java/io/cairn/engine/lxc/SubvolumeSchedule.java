@@ -15,6 +15,7 @@ import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.SnapshotSchedule.Period;
 import io.cairn.graph.storage.FileSystemFormat;
@@ -64,6 +65,7 @@ record SubvolumeSchedule(Layer layer, ContainerPaths place, Cluster cluster) {
       case Layer.Existing _,
           Layer.Partition _,
           Layer.Raid _,
+          Luks _,
           Layer.Lvm _,
           Layer.Drbd _,
           Layer.FileSystem _,

@@ -6,6 +6,7 @@ import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Application;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.Timer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
@@ -189,6 +190,7 @@ public final class SubvolumeSnapshots {
       case Layer.Existing _,
           Layer.Partition _,
           Layer.Raid _,
+          Luks _,
           Layer.Lvm _,
           Layer.Drbd _,
           Layer.Top _ ->

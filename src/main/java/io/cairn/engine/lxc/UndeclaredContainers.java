@@ -7,6 +7,7 @@ import io.cairn.engine.UndeclaredLayer;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
@@ -34,7 +35,12 @@ record UndeclaredContainers(NodeName node, Context context, NodeFacts facts) {
                 .forEach(name -> add(name, "snapshots on " + below.name(), seen));
         case Layer.Drbd resource ->
             wanted(resource).forEach(name -> add(name, "it starts with " + resource.name(), seen));
-        case Layer.Existing _, Layer.Partition _, Layer.Raid _, Layer.Lvm _, Layer.Top _ -> {}
+        case Layer.Existing _,
+            Layer.Partition _,
+            Layer.Raid _,
+            Luks _,
+            Layer.Lvm _,
+            Layer.Top _ -> {}
       }
     }
     return seen.entrySet().stream()

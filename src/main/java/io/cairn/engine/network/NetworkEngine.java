@@ -14,6 +14,7 @@ import io.cairn.engine.network.change.NetworkFacts;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
@@ -87,6 +88,7 @@ public final class NetworkEngine implements Engine {
                   case Layer.Existing _,
                       Layer.Partition _,
                       Layer.Raid _,
+                      Luks _,
                       Layer.Lvm _,
                       Layer.FileSystem _,
                       Layer.Top _ ->

@@ -8,6 +8,7 @@ import io.cairn.engine.fact.Distribution;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.node.Tunnel;
 import io.cairn.graph.policy.Failover;
@@ -88,6 +89,9 @@ public record NodeNeeds(List<Engine> engines) {
     if (cluster.failover() == Failover.AUTOMATIC
         && cluster.policy().witness().equals(Optional.of(node))) {
       packages.add("corosync-qnetd");
+    }
+    if (!Luks.servedBy(node, cluster).isEmpty()) {
+      packages.add("tang-common");
     }
     if (cluster.notifications().flatMap(Notify::webhook).isPresent()
         && !cluster.bottomUpOn(node).isEmpty()) {

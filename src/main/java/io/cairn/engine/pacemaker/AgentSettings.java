@@ -6,6 +6,7 @@ import io.cairn.engine.readiness.Monitored;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.GuestNic;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.node.Network;
@@ -74,6 +75,7 @@ record AgentSettings(Members members, NodeName node, Engines engines) {
                   case Layer.Existing _,
                       Layer.Partition _,
                       Layer.Raid _,
+                      Luks _,
                       Layer.Lvm _,
                       Layer.Drbd _,
                       Layer.FileSystem _,

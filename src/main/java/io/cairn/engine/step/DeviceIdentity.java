@@ -1,6 +1,7 @@
 package io.cairn.engine.step;
 
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.DevicePath;
 import java.util.List;
 
@@ -16,6 +17,7 @@ public final class DeviceIdentity {
       case Layer.Existing _,
           Layer.Partition _,
           Layer.Raid _,
+          Luks _,
           Layer.Lvm _,
           Layer.FileSystem _,
           Layer.Top _ ->

@@ -4,6 +4,7 @@ import io.cairn.graph.Application;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.Share;
 import io.cairn.graph.Timer;
 import io.cairn.graph.name.LayerName;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The names of the generated systemd units, by which the engines' units find each other.
@@ -45,6 +48,7 @@ public final class Units {
       case Layer.Partition _, Layer.Raid _, Layer.Existing _, Layer.Volume _, Layer.ThinPool _ ->
           Optional.empty();
       case Layer.VolumeGroup group -> Optional.of(group(group.name()));
+      case Luks _ -> Optional.of(own("luks", layer.name()));
       case Layer.Drbd drbd -> Optional.of("cairn-primary-" + drbd.name() + ".service");
       case Layer.FileSystem fileSystem -> Optional.of(mount(fileSystem.mount()));
       case Application application -> Optional.of(application.unit());
@@ -82,7 +86,28 @@ public final class Units {
    */
   public static String afterGroups(Layer layer, NodeName node, Cluster cluster) {
     String units = String.join(" ", new TreeSet<>(groupsBelow(layer, node, cluster)));
-    return units.isEmpty() ? "" : "Wants=%1$s\nAfter=%1$s\n".formatted(units);
+    return (units.isEmpty() ? "" : "Wants=%1$s\nAfter=%1$s\n".formatted(units))
+        + encryptedBelow(layer, node, cluster)
+            .distinct()
+            .map("Requires=%1$s\nAfter=%1$s\n"::formatted)
+            .collect(Collectors.joining());
+  }
+
+  /**
+   * The units of the local encrypted devices below: DRBD must not come up diskless for lack of a
+   * key.
+   */
+  private static Stream<String> encryptedBelow(Layer layer, NodeName node, Cluster cluster) {
+    return cluster.lowerLayers(layer).stream()
+        .filter(
+            lower ->
+                startsAtBoot(lower, cluster)
+                    && cluster.allBelow(layer, node).contains(new Below.OnLayer(lower.name())))
+        .flatMap(
+            lower ->
+                lower instanceof Luks
+                    ? active(lower, cluster).stream()
+                    : encryptedBelow(lower, node, cluster));
   }
 
   private static List<String> groupsBelow(Layer layer, NodeName node, Cluster cluster) {
@@ -100,7 +125,8 @@ public final class Units {
                   Layer.ThinPool _ ->
                   groupsBelow(cluster.layer(name), node, cluster);
               // these have their own units, which wait for the groups
-              case Layer.VolumeGroup _, Layer.Drbd _, Layer.FileSystem _, Layer.Top _ -> List.of();
+              case Layer.VolumeGroup _, Luks _, Layer.Drbd _, Layer.FileSystem _, Layer.Top _ ->
+                  List.of();
             });
       }
     }

@@ -3,6 +3,7 @@ package io.cairn.provider.openstack;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.net.IpAddress;
 import java.util.Optional;
@@ -46,6 +47,7 @@ record LayerAddress(
       case Layer.Existing _,
           Layer.Partition _,
           Layer.Raid _,
+          Luks _,
           Layer.Lvm _,
           Layer.FileSystem _,
           Layer.Top _ ->

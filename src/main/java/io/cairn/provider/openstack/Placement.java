@@ -6,6 +6,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.node.Node;
@@ -75,6 +76,7 @@ record Placement(Cluster cluster, CloudFacts facts, Map<NodeName, String> hosts)
       case Layer.Existing _,
           Layer.Partition _,
           Layer.Raid _,
+          Luks _,
           Layer.Lvm _,
           Layer.Drbd _,
           Layer.FileSystem _,

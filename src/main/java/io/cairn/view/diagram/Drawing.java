@@ -6,6 +6,7 @@ import io.cairn.engine.fact.BlockDevices;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -237,7 +238,7 @@ record Drawing(
 
     private static Kind kind(Layer layer) {
       return switch (layer) {
-        case Layer.Partition _, Layer.Raid _, Layer.Existing _, Layer.Lvm _ -> Kind.BLOCK;
+        case Layer.Partition _, Layer.Raid _, Luks _, Layer.Existing _, Layer.Lvm _ -> Kind.BLOCK;
         case Layer.Drbd _ -> Kind.REPLICA;
         case Layer.FileSystem _ -> Kind.FILES;
         case Layer.Top _ -> Kind.CONTAINER;

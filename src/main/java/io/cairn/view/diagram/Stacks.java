@@ -6,6 +6,7 @@ import io.cairn.engine.fact.Observed.NodeSurvey;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.KnownSizes;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.Mobility;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -74,7 +75,12 @@ public record Stacks(Cluster cluster, Optional<LiveState> live, Glyphs glyphs) {
               .map(LayerState.Fill::total)
               .or(() -> known(layer, node));
       case Layer.FileSystem _, Layer.Top _ -> Optional.empty();
-      case Layer.Partition _, Layer.Raid _, Layer.Existing _, Layer.Volume _, Layer.Drbd _ ->
+      case Layer.Partition _,
+          Layer.Raid _,
+          Luks _,
+          Layer.Existing _,
+          Layer.Volume _,
+          Layer.Drbd _ ->
           known(layer, node);
     };
   }

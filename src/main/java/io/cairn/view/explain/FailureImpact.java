@@ -4,6 +4,7 @@ import io.cairn.graph.Below;
 import io.cairn.graph.Cache;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.ExistingDevice;
@@ -62,7 +63,8 @@ record FailureImpact(List<Layer> fails, List<Layer> holds, List<Layer> uncached)
     return switch (layer) {
       case Layer.Raid array -> Optional.of(array.level());
       case Layer.Existing(_, _, _, ExistingDevice.Array(var level)) -> Optional.of(level);
-      case Layer.Existing _,
+      case Luks _,
+          Layer.Existing _,
           Layer.Partition _,
           Layer.Lvm _,
           Layer.Drbd _,
@@ -145,6 +147,7 @@ record FailureImpact(List<Layer> fails, List<Layer> holds, List<Layer> uncached)
         case Layer.Existing _,
             Layer.Partition _,
             Layer.Raid _,
+            Luks _,
             Layer.Lvm _,
             Layer.FileSystem _,
             Layer.Top _ ->

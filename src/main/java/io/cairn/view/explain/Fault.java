@@ -3,6 +3,7 @@ package io.cairn.view.explain;
 import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.Neighbors;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NetworkName;
@@ -156,6 +157,7 @@ public sealed interface Fault {
         case Layer.Existing _,
             Layer.Partition _,
             Layer.Raid _,
+            Luks _,
             Layer.Lvm _,
             Layer.Drbd _,
             Layer.FileSystem _,

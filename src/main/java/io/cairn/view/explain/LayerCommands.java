@@ -8,6 +8,7 @@ import io.cairn.graph.Application;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.Neighbors;
 import io.cairn.graph.Timer;
 import io.cairn.graph.VmDisks;
@@ -79,6 +80,9 @@ record LayerCommands(Layer layer, Cluster cluster, Engines engines) {
 
   /** The layer to snapshot; empty if no layer below supports snapshots. */
   private Optional<Layer> keptBy(Layer kept) {
+    if (!Luks.among(cluster.upFrom(kept)).isEmpty()) {
+      return Optional.empty();
+    }
     return switch (kept) {
       case Layer.FileSystem _ ->
           isBtrfs(kept)
@@ -100,7 +104,8 @@ record LayerCommands(Layer layer, Cluster cluster, Engines engines) {
               .of(kept, Workload.class)
               .flatMap(engine -> engine.snapshotSource(kept, cluster))
               .flatMap(below -> below.equals(kept) ? Optional.of(kept) : keptBy(below));
-      case Layer.Existing _, Layer.Partition _, Layer.Raid _, Layer.Lvm _ -> Optional.empty();
+      case Layer.Existing _, Layer.Partition _, Layer.Raid _, Luks _, Layer.Lvm _ ->
+          Optional.empty();
     };
   }
 

@@ -4,6 +4,7 @@ import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.Neighbors;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.DrbdOptions;
@@ -73,6 +74,8 @@ public record ResyncSnapshots(Layer.Drbd resource, Cluster cluster) {
     }
     return Neighbors.in(cluster)
         .provider(cluster.below(resource, node), node)
-        .filter(Layer.Volume.class::isInstance);
+        .filter(Layer.Volume.class::isInstance)
+        // the handler snapshots only DRBD's own backing device
+        .filter(volume -> Luks.among(cluster.above(volume, node)).isEmpty());
   }
 }

@@ -22,6 +22,7 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.VgLayout.Part;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
@@ -154,9 +155,9 @@ final class LvPlanner {
     List<Command> commands =
         new ArrayList<>(
             List.of(LvmCommands.createVolume(layers.name(), name, tag, data, on), Command.SETTLE));
-    if (layers.isExisting()) {
-      // The free extents hold the data of removed volumes. lvcreate(8) zeroes only 4 KiB, and DRBD
-      // would refuse the volume as not blank.
+    if (layers.isExisting() || !Luks.among(context.cluster().downFrom(volume)).isEmpty()) {
+      // The free extents hold the data of removed volumes, or decrypt to noise. lvcreate(8) zeroes
+      // only 4 KiB, and DRBD would refuse the volume as not blank.
       commands.add(BlankDevice.zeroBeginning(context.device(volume, node)));
       commands.add(Command.SETTLE);
     }

@@ -23,6 +23,7 @@ import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
@@ -84,6 +85,7 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
       case Layer.Existing _,
           Layer.Partition _,
           Layer.Raid _,
+          Luks _,
           Layer.Volume _,
           Layer.Drbd _,
           Layer.FileSystem _,

@@ -12,6 +12,7 @@ import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.ExistingDevice;
@@ -95,6 +96,7 @@ public record PvVisibility(
   private static boolean exposesUpperContent(Layer layer) {
     return switch (layer) {
       case Layer.Drbd _, Layer.Raid _ -> true;
+      case Luks _ -> false;
       // LVM itself hides its internal volumes, by name, and disks with a partition table
       case Layer.Partition _, Layer.Lvm _, Layer.FileSystem _, Layer.Top _ -> false;
       // LVM found its way around the members of an existing array before Cairn came

@@ -24,6 +24,7 @@ import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Extents;
@@ -135,6 +136,7 @@ public record VgLayerInsertion(
                   case Layer.Volume _, Layer.ThinPool _, Layer.FileSystem _, Layer.Top _ -> false;
                   case Layer.Partition _,
                       Layer.Raid _,
+                      Luks _,
                       Layer.Existing _,
                       Layer.VolumeGroup _,
                       Layer.Drbd _ ->

@@ -3,6 +3,7 @@ package io.cairn.engine.lvm.sizing;
 import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.unit.Size;
 import java.util.Optional;
 
@@ -26,7 +27,7 @@ public record VgGrowthAdvice(VgLayers layers) {
             lower ->
                 switch (lower) {
                   case Layer.Volume _, Layer.Partition _ -> lower.fixedSize().map(_ -> lower);
-                  case Layer.Drbd drbd -> below(drbd, cluster);
+                  case Layer.Drbd _, Luks _ -> below(lower, cluster);
                   case Layer.Raid _,
                       Layer.Existing _,
                       Layer.VolumeGroup _,
