@@ -6,7 +6,6 @@ import io.cairn.provider.lab.local.Directories;
 import io.cairn.provider.lab.local.DiskSpace;
 import io.cairn.provider.lab.local.InterruptCleanup;
 import io.cairn.provider.lab.local.LabFailure;
-import io.cairn.provider.lab.local.LocalCommand;
 import io.cairn.provider.lab.local.Parallel;
 import io.cairn.provider.lab.local.Processes;
 import java.io.IOException;
@@ -113,7 +112,7 @@ record Checkpoint(LabDirectory lab, NodePower power, Path path) {
     new XenBoot(files.bootDisk(), lab.sockets()).relink();
     List<String> arguments = new ArrayList<>(Files.readAllLines(files.running()));
     arguments.addAll(Migration.INCOMING);
-    new LocalCommand(arguments).require("start " + node);
+    new LabTpm(lab, node).startWith(arguments);
     try (Qmp qmp = files.connect()) {
       Migration.load(qmp, memory(node), Migration.Memory.INCLUDED);
     }

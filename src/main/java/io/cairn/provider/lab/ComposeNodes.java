@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /** Gives the nodes of Compose applications Docker's packages, and the lab's registry as mirror. */
 record ComposeNodes(LabPaths places, LabDirectory lab, Consumer<String> progress) {
-  private static final List<String> APT_ARGUMENTS =
+  static final List<String> APT_ARGUMENTS =
       List.of(
           "install",
           "--no-upgrade",

@@ -74,7 +74,10 @@ public final class Lab {
    */
   public void up(Cluster cluster, Map<NodeName, NodePackages> packages) {
     Instant start = Instant.now();
-    LabRequirements.require(places.cache(), progress);
+    LabRequirements.require(
+        places.cache(),
+        EncryptedNodes.needsTpm(cluster.bottomUp()) ? List.of("swtpm") : List.of(),
+        progress);
     List<LabVmSpec> vms = LabVmSpecs.of(cluster);
     Release release = Release.of(cluster.lab().system());
     String description = description(release, vms);
@@ -91,6 +94,8 @@ public final class Lab {
         Files.writeString(directory.description(), description);
       }
       new ComposeNodes(places, directory, progress).up(cluster);
+      EncryptedNodes encrypted = new EncryptedNodes(places, directory, power, progress);
+      Parallel.run(vms, vm -> encrypted.prepare(vm.name(), cluster));
     } catch (IOException e) {
       throw new LabFailure("Could not bring the lab " + name + " up in " + directory.path(), e);
     }
@@ -223,6 +228,7 @@ public final class Lab {
       if (ComposeNodes.of(cluster).contains(node)) {
         new ComposeNodes(places, directory, progress).prepare(node);
       }
+      new EncryptedNodes(places, directory, power, progress).prepare(node, cluster);
     } catch (IOException e) {
       throw new LabFailure("Could not replace the server " + node, e);
     }

@@ -3,7 +3,6 @@ package io.cairn.provider.lab;
 import io.cairn.graph.name.NodeName;
 import io.cairn.provider.lab.local.FileLock;
 import io.cairn.provider.lab.local.LabFailure;
-import io.cairn.provider.lab.local.LocalCommand;
 import io.cairn.provider.lab.local.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,7 +98,7 @@ final class NodePower {
       progress.accept("booting " + node);
       List<String> arguments = bootArguments(node);
       Files.write(files.running(), arguments);
-      new LocalCommand(arguments).require("start " + node);
+      new LabTpm(directory, node).startWith(arguments);
       new DiskFault(files).restore();
     } catch (IOException e) {
       throw new LabFailure("Could not boot " + node, e);

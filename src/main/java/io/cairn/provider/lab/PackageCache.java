@@ -45,7 +45,8 @@ record PackageCache(Path images, NodeImage image, Consumer<String> progress) {
     wanted.forEach(
         (node, packages) ->
             tried
-                .computeIfAbsent(packages.without(installed), this::archive)
+                .computeIfAbsent(
+                    packages.without(installed).without(EncryptedNodes.PACKAGES), this::archive)
                 .ifPresent(archive -> archives.put(node, archive)));
     return archives;
   }

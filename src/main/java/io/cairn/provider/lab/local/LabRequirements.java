@@ -39,25 +39,26 @@ public final class LabRequirements {
    * run.
    *
    * @param locks the user's lock directory, so that only one of two concurrent labs installs
+   * @param further the programs that only this lab needs, each in a package of its name
    */
-  public static void require(Path locks, Consumer<String> progress) {
+  public static void require(Path locks, List<String> further, Consumer<String> progress) {
     if (!isRoot()) {
       requireIds();
     }
-    if (missing().isEmpty()) {
+    if (missing(further).isEmpty()) {
       return;
     }
     boolean canInstall = LocalCommand.exists("apt-get") && (isRoot() || canSudo(progress));
     if (!canInstall) {
       throw new LabFailure(
           "The lab needs packages that are not installed: %1$s.\nInstall them, on Debian and Ubuntu with:\n  sudo apt-get install --no-install-recommends %1$s"
-              .formatted(String.join(" ", missing())));
+              .formatted(String.join(" ", missing(further))));
     }
     try (FileLock _ =
         FileLock.hold(
             locks.resolve("install.lock"),
             () -> progress.accept("waiting for another lab that is installing packages"))) {
-      List<String> missing = missing();
+      List<String> missing = missing(further);
       if (!missing.isEmpty()) {
         install(missing, progress);
       }
@@ -96,8 +97,9 @@ public final class LabRequirements {
     return new LocalCommand(argv);
   }
 
-  private static List<String> missing() {
-    List<String> missing = new ArrayList<>();
+  private static List<String> missing(List<String> further) {
+    List<String> missing = new ArrayList<>(further);
+    missing.removeIf(LocalCommand::exists);
     for (Map.Entry<String, String> need : PACKAGES_BY_PROGRAM.entrySet()) {
       if (!LocalCommand.exists(need.getKey())) {
         missing.add(need.getValue());
