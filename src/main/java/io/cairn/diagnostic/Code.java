@@ -131,6 +131,10 @@ public enum Code implements MessageCode {
   DRBD_OUTDATED_SCRIPT("DRBD-52", "The node's DRBD script needs an update"),
   DRBD_LAG("DRBD-90", "The replica at the other site is too far behind"),
   DRBD_LAG_UNKNOWN("DRBD-91", "The lag of the replica at the other site is unknown"),
+  DRBD_METADATA_MOVED("DRBD-93", "DRBD's metadata cannot move"),
+  DRBD_METADATA_DEVICE("DRBD-94", "The metadata device cannot be used"),
+  DRBD_METADATA_SIZE("DRBD-95", "The metadata device has an unsuitable size"),
+  DRBD_METADATA_UNPAIRED("DRBD-96", "No metadata describes the data on the backing disk"),
 
   EXPORT_FOREIGN("EXPORT-01", "The node's server has exports of its own"),
   EXPORT_NO_SECRET("EXPORT-02", "Password is not set"),

@@ -45,6 +45,8 @@ public enum ProblemCode implements MessageCode {
   NAME_IN_USE("FILE-28", MEANING, "Previous name is still in use"),
 
   PEER_COUNT("FILE-30", MEANING, "DRBD needs two or three nodes"),
+  METADATA_DEVICE("FILE-270", MEANING, "Unsuitable device for DRBD's metadata"),
+  METADATA_FEATURE("FILE-271", MEANING, "This feature needs internal DRBD metadata"),
   NO_PEER_ADDRESS("FILE-31", MEANING, "DRBD peer without an address"),
   NO_WAY_FOR_THIRD("FILE-39", MEANING, "Three-node resource without a floating IP"),
   PEERS_APART("FILE-32", MEANING, "DRBD peers in different networks"),

@@ -123,7 +123,7 @@ public final class Context {
   /** Whether the layer's data may be destroyed: the user named it, or a layer below it. */
   public boolean mayDestroy(Layer layer) {
     return allowedDestruction.contains(layer.name())
-        || cluster.lowerLayers(layer).stream().anyMatch(this::mayDestroy);
+        || cluster.neededLayers(layer).stream().anyMatch(this::mayDestroy);
   }
 
   /** A value derived from this context, the same on every call; each engine uses its own types. */
@@ -370,7 +370,7 @@ public final class Context {
    */
   public Set<Condition> belowReady(Layer layer, NodeName node) {
     Set<Condition> ready = new HashSet<>();
-    for (Below.Backing backing : cluster.allBelow(layer, node)) {
+    for (Below.Backing backing : cluster.occupied(layer, node)) {
       if (backing instanceof Below.OnLayer(var lower)) {
         ready.add(Condition.ready(lower, node));
       }

@@ -327,7 +327,7 @@ public final class Cluster {
   public List<Layer> above(Layer layer, NodeName node) {
     return above(layer).stream()
         .filter(upper -> nodesOf(upper).contains(node))
-        .filter(upper -> allBelow(upper, node).contains(new Below.OnLayer(layer.name())))
+        .filter(upper -> occupied(upper, node).contains(new Below.OnLayer(layer.name())))
         .toList();
   }
 
@@ -384,6 +384,16 @@ public final class Cluster {
   /** The layers directly below this one. */
   public List<Layer> lowerLayers(Layer layer) {
     return Stacking.lower(layer).stream().map(this::layer).toList();
+  }
+
+  /** The layers directly below this one, and those {@link Layer#beside} it. */
+  public List<Layer> neededLayers(Layer layer) {
+    return Stacking.needed(layer).stream().map(this::layer).toList();
+  }
+
+  /** The layers and disks directly below the layer on that node, and those beside it. */
+  public List<Below.Backing> occupied(Layer layer, NodeName node) {
+    return Stacking.occupied(layer, node);
   }
 
   /** The nodes that the layer is built on, in file order. */
@@ -530,7 +540,7 @@ public final class Cluster {
 
   /** All of the layer's references to other layers. */
   private static List<Below> named(Layer layer) {
-    List<Below> named = new ArrayList<>(List.of(layer.over()));
+    List<Below> named = new ArrayList<>(List.of(layer.over(), layer.beside()));
     if (layer instanceof Layer.LogicalVolume volume) {
       volume.on().ifPresent(named::add);
       volume.cache().map(Cache::on).ifPresent(named::add);

@@ -43,6 +43,11 @@ public sealed interface Layer
   /** The layers or disks directly below. */
   Below over();
 
+  /** The devices that it also occupies, but that hold none of its data. */
+  default Below beside() {
+    return new Below.Undeclared();
+  }
+
   /** The nodes that the file declares for it; empty if they follow from the layer below. */
   default List<NodeName> declaredNodes() {
     return List.of();
@@ -264,6 +269,7 @@ public sealed interface Layer
    * @param network the replication network; if omitted, the one that contains the nodes' {@code
    *     address}
    * @param pair the two nodes that form one end of a stacked resource; empty otherwise
+   * @param metadata the device of external metadata; empty for internal metadata
    */
   record Drbd(
       LayerName name,
@@ -273,10 +279,29 @@ public sealed interface Layer
       Optional<NodeName> source,
       Optional<NetworkName> network,
       DrbdOptions options,
-      Optional<NearPair> pair)
+      Optional<NearPair> pair,
+      Optional<Below> metadata)
       implements Layer {
     public Drbd {
       declaredNodes = List.copyOf(declaredNodes);
+    }
+
+    /** A resource with internal metadata. */
+    public Drbd(
+        LayerName name,
+        Below over,
+        List<NodeName> declaredNodes,
+        Optional<NodeName> prefer,
+        Optional<NodeName> source,
+        Optional<NetworkName> network,
+        DrbdOptions options,
+        Optional<NearPair> pair) {
+      this(name, over, declaredNodes, prefer, source, network, options, pair, Optional.empty());
+    }
+
+    @Override
+    public Below beside() {
+      return metadata.orElseGet(Below.Undeclared::new);
     }
 
     /** Whether the resource is dual-primary. */

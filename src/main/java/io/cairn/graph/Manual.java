@@ -13,6 +13,7 @@ public enum Manual {
   CLUSTER_FILE("cluster-file.md", "The cluster file"),
   MESSAGES("messages.md", "Messages"),
   DISK_WITH_DATA("troubleshooting.md", "A disk is not blank"),
+  METADATA_DEVICE("external-metadata.md", "Replace a device"),
   SYSTEM_DISKS("system-disks.md", "Use the disks that hold the operating system"),
   EXPORTS("exports.md", "NFS, SMB and iSCSI exports"),
   BEFORE_RESYNC("snapshots.md", "Before a resync"),

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The dependency order of the layers and the indexes derived from it. It is computed once, because
@@ -39,7 +40,7 @@ record Stacking(
   static Stacking of(SequencedMap<NodeName, Node> nodes, SequencedMap<LayerName, Layer> layers) {
     Map<LayerName, List<LayerName>> upper = new HashMap<>();
     for (Layer layer : layers.values()) {
-      lower(layer).forEach(name -> add(upper, name, layer.name()));
+      needed(layer).forEach(name -> add(upper, name, layer.name()));
     }
     List<Layer> bottomUp = order(layers, upper);
     Map<LayerName, Integer> places = new HashMap<>();
@@ -63,8 +64,23 @@ record Stacking(
 
   /** The layers directly below, each once. */
   static List<LayerName> lower(Layer layer) {
+    return layersIn(layer.over());
+  }
+
+  /** The layers directly below, and those {@link Layer#beside} it. */
+  static List<LayerName> needed(Layer layer) {
+    return Stream.concat(lower(layer).stream(), layersIn(layer.beside()).stream())
+        .distinct()
+        .toList();
+  }
+
+  static List<Below.Backing> occupied(Layer layer, NodeName node) {
+    return Stream.of(layer.over(), layer.beside()).flatMap(it -> it.on(node).stream()).toList();
+  }
+
+  private static List<LayerName> layersIn(Below below) {
     List<LayerName> lower = new ArrayList<>();
-    for (Below.Backing part : layer.over().parts()) {
+    for (Below.Backing part : below.parts()) {
       if (part instanceof Below.OnLayer(var name)) {
         lower.add(name);
       }
@@ -144,7 +160,7 @@ record Stacking(
   private static List<Layer> order(
       SequencedMap<LayerName, Layer> layers, Map<LayerName, List<LayerName>> upper) {
     Map<LayerName, Integer> waitsFor = new HashMap<>();
-    layers.values().forEach(layer -> waitsFor.put(layer.name(), lower(layer).size()));
+    layers.values().forEach(layer -> waitsFor.put(layer.name(), needed(layer).size()));
     Map<LayerName, Integer> inFile = new HashMap<>();
     layers.keySet().forEach(name -> inFile.put(name, inFile.size()));
     List<Layer> ordered = new ArrayList<>();
@@ -175,7 +191,7 @@ record Stacking(
     Map<NodeName, SequencedMap<DevicePath, List<LayerName>>> disks = new HashMap<>();
     for (Layer layer : layers.values()) {
       for (NodeName node : found(nodesOf, layer.name())) {
-        for (Below.Backing backing : layer.over().on(node)) {
+        for (Below.Backing backing : occupied(layer, node)) {
           if (backing instanceof Below.OnDisk(var path)) {
             SequencedMap<DevicePath, List<LayerName>> here =
                 disks.computeIfAbsent(node, _ -> new LinkedHashMap<>());

@@ -4,6 +4,7 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
+import io.cairn.engine.drbd.command.ExternalMetadata;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.ReplicationLink;
 import io.cairn.engine.export.DeclaredNfs;
@@ -157,6 +158,15 @@ record HandOverRules(Context context) {
               "the backing disk " + replica.disk() + ", but " + disk + " in the file",
               "Declare the current backing disk."));
     }
+    if (!ExternalMetadata.of(declared, node.name(), context.cluster())
+        .map(it -> blocks.at(it.device()))
+        .equals(replica.metadataDevice().map(blocks::behind))) {
+      findings.add(
+          refusal(
+              where,
+              "meta-disk " + replica.metadata() + ", but another in the file",
+              "Declare the current device as 'metadata'; omit the key for internal metadata."));
+    }
     if (!IpAddress.parse(replica.address())
         .equals(new ReplicationLink(context.cluster(), declared).address(node.name()))) {
       findings.add(
@@ -187,8 +197,8 @@ record HandOverRules(Context context) {
         || resource.option("allow-two-primaries").filter("yes"::equals).isPresent()) {
       return Optional.of("a dual-primary resource");
     }
-    if (!replica.metadata().equals("internal")) {
-      return Optional.of("external metadata");
+    if (!replica.metadata().equals("internal") && !resource.hasMetadataDevices()) {
+      return Optional.of("external metadata with an index, or on only one node");
     }
     return resource.volumes() > 1 ? Optional.of("several volumes") : Optional.empty();
   }

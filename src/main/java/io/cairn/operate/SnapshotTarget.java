@@ -165,6 +165,12 @@ sealed interface SnapshotTarget {
   }
 
   private static SnapshotTarget replicas(Layer.Drbd resource, Cluster cluster) {
+    if (resource.metadata().isPresent()) {
+      return new Nothing(
+          resource.name()
+              + " has external metadata, which a snapshot of its backing volumes would lack.",
+          "Use a backup, or snapshot a btrfs or a volume over the resource.");
+    }
     List<Layer.Drbd> resources = together(resource, cluster);
     Map<NodeName, Layer> byNode = new LinkedHashMap<>();
     for (Layer.Drbd one : resources) {

@@ -80,6 +80,7 @@ record StackLayers(FileDraft draft, DrbdConf drbd, List<String> nodes, Surroundi
         group.source(),
         "type: drbd",
         "over: " + new PerNodeValue(over),
+        isMetadataCarried(resource) ? "metadata: " + metadata(resource) : "",
         over.size() < nodes.size() ? "nodes: " + over.keySet() : "",
         group.node().filter(drbd.nodes(resource)::contains).map("prefer: "::concat).orElse(""),
         resource
@@ -94,6 +95,24 @@ record StackLayers(FileDraft draft, DrbdConf drbd, List<String> nodes, Surroundi
         rate(resource).map("rate: "::concat).orElse(""),
         options(resource));
     leaveRest(resource);
+  }
+
+  private boolean isMetadataCarried(DrbdConf.Resource resource) {
+    return resource.hasMetadataDevices()
+        && drbd.resources().values().stream()
+            .flatMap(other -> other.stacked().stream())
+            .noneMatch(upper -> upper.lower().equals(resource.name()));
+  }
+
+  private PerNodeValue metadata(DrbdConf.Resource resource) {
+    SequencedMap<NodeName, List<String>> devices = new LinkedHashMap<>();
+    resource
+        .replicas()
+        .forEach(
+            (node, replica) ->
+                devices.put(
+                    new NodeName(node), List.of(surroundings.backing(node, replica.metadata()))));
+    return new PerNodeValue(devices);
   }
 
   private static String options(DrbdConf.Resource resource) {
@@ -133,7 +152,7 @@ record StackLayers(FileDraft draft, DrbdConf drbd, List<String> nodes, Surroundi
                         : key + " " + value));
     resource.replicas().values().stream()
         .map(DrbdConf.Replica::metadata)
-        .filter(metadata -> !metadata.equals("internal"))
+        .filter(metadata -> !metadata.equals("internal") && !isMetadataCarried(resource))
         .forEach(metadata -> rest.add(metadata.isEmpty() ? "" : "meta-disk " + metadata));
     if (resource.volumes() > 1) {
       rest.add("all volumes but the first");

@@ -46,7 +46,7 @@ final class StorageLayers {
     for (DrbdConf.Resource resource : resources) {
       for (ForeignServer server : cluster.serversOf(resource)) {
         Optional.ofNullable(resource.replicas().get(server.name().text()))
-            .ifPresent(replica -> describe(server, replica.disk()));
+            .ifPresent(replica -> replica.devices().forEach(path -> describe(server, path)));
       }
     }
     write("local storage", cluster.servers().size());

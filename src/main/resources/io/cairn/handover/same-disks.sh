@@ -6,4 +6,7 @@ for resource in @resources@; do
   former=$(drbdadm --config-file "@files@/etc/drbd.d/$resource.res" sh-ll-dev "$resource")
   [ "$(readlink -f "$former")" = "$(readlink -f "$(drbdadm sh-ll-dev "$resource")")" ] ||
     { echo "$former is no longer the backing disk of $resource: correct @files@/etc/drbd.d/$resource.res"; exit 1; }
+  former=$(drbdadm --config-file "@files@/etc/drbd.d/$resource.res" sh-md-dev "$resource")
+  [ "$(readlink -f "$former")" = "$(readlink -f "$(drbdadm sh-md-dev "$resource")")" ] ||
+    { echo "$former no longer has the metadata of $resource: correct @files@/etc/drbd.d/$resource.res"; exit 1; }
 done

@@ -50,6 +50,14 @@ class HeartbeatProposalTest {
   }
 
   @Test
+  void carriesExternalMetadataOver() {
+    ProposedFile file = of(HA_CF, HARESOURCES, DRBD.replace("internal", "/dev/sda4")).file();
+
+    assertThat(file.text()).contains("metadata: /dev/sda4");
+    assertThat(file.left()).noneMatch(line -> line.contains("meta-disk"));
+  }
+
+  @Test
   void doesWhatHeartbeatDid() {
     ProposedFile file = of(HA_CF, HARESOURCES, DRBD).file();
 

@@ -57,7 +57,7 @@ public final class NameEdit {
 
   private void references(Value.Fields layer) {
     layer.fields(ShortFormGrammar.STORAGE).ifPresent(this::references);
-    Draft.over(layer).forEach(this::reference);
+    Draft.occupied(layer).forEach(this::reference);
     layer.value("on").map(Draft::words).orElse(List.of()).forEach(this::reference);
     layer
         .fields("cache")

@@ -128,6 +128,28 @@ public record Draft(
     return layer.value("over").map(value -> words(value, node)).orElse(List.of());
   }
 
+  /** The external metadata device of a DRBD resource. In other types, the key is a size. */
+  public static Optional<Value> metadataDevice(Value.Fields layer) {
+    return layer
+        .value("metadata")
+        .filter(_ -> layer.word("type").filter(type -> type.text().equals("drbd")).isPresent());
+  }
+
+  /** The entries of {@code over}, and the metadata devices. */
+  public static List<Value.Word> occupied(Value.Fields layer) {
+    return Stream.concat(
+            over(layer).stream(), metadataDevice(layer).stream().flatMap(it -> words(it).stream()))
+        .toList();
+  }
+
+  /** The entries of {@code over}, and the metadata device, for that node. */
+  public static List<Value.Word> occupied(Value.Fields layer, String node) {
+    return Stream.concat(
+            over(layer, node).stream(),
+            metadataDevice(layer).stream().flatMap(it -> words(it, node).stream()))
+        .toList();
+  }
+
   /** Every single word of a value that may differ by node. */
   public static List<Value.Word> words(Value value) {
     return switch (value) {

@@ -121,6 +121,12 @@ public final class DrbdGrammar {
                       "1",
                       "The number of simultaneous primaries. Dual-primary mode (2) requires a gfs2 on top and 'failover: automatic'.",
                       "2"),
+                  Key.optional(
+                      "metadata",
+                      new Shape.Over(Shape.Many.ONE),
+                      "internal, at the end of the backing device",
+                      "With two nodes: a disk, partition, array or lv for external metadata. It needs 1 MiB, plus 32 MiB for each TiB of data.",
+                      "/dev/disk/by-id/virtio-meta1"),
                   DrbdSettingsGrammar.KEY,
                   BackupGrammar.ofLayer())
               .elsewhere(
@@ -166,7 +172,8 @@ public final class DrbdGrammar {
                 .orElse(DrbdOptions.DEFAULT.resyncSnapshot()),
             isShared(layer) ? DrbdOptions.Use.BOTH_NODES : DrbdOptions.Use.ONE_NODE,
             DrbdSettingsGrammar.settings(layer)),
-        Optional.empty());
+        Optional.empty(),
+        layer.value("metadata").map(FieldValues::over));
   }
 
   private static DrbdOptions.ResyncSnapshot resyncSnapshot(Value.Word word) {

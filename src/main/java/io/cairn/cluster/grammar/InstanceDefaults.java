@@ -151,10 +151,14 @@ public final class InstanceDefaults {
 
   /** Replaces a declared disk with its actual path on each node. */
   private Fields onItsDisks(Fields layer) {
+    return onItsDisks(onItsDisks(layer, "over"), "metadata");
+  }
+
+  private Fields onItsDisks(Fields layer, String key) {
     return layer
-        .value("over")
+        .value(key)
         .map(over -> over instanceof Fields byNode ? byNode(byNode) : forAll(over))
-        .map(over -> DefaultsResolver.with(layer, "over", over))
+        .map(over -> DefaultsResolver.with(layer, key, over))
         .orElse(layer);
   }
 

@@ -210,7 +210,7 @@ final class AdviceChecks {
   private void labDisk(String name, Value.Field field) {
     Set<String> known = new LinkedHashSet<>();
     draft.layers().values().stream()
-        .flatMap(layer -> Draft.over(layer).stream())
+        .flatMap(layer -> Draft.occupied(layer).stream())
         .filter(Draft::isDisk)
         .forEach(disk -> known.add(labName(disk)));
     if (!known.contains(name)) {

@@ -55,14 +55,14 @@ final class DiskChecks {
     for (String node : draft.nodeNames()) {
       disksOf(node);
     }
-    draft.layers().values().forEach(layer -> Draft.over(layer).forEach(this::kernelName));
+    draft.layers().values().forEach(layer -> Draft.occupied(layer).forEach(this::kernelName));
   }
 
   private void disksOf(String node) {
     Map<String, List<Use>> uses = new LinkedHashMap<>();
     for (String name : stack.on(node)) {
       Value.Fields layer = draft.layer(name);
-      Draft.over(layer, node).stream()
+      Draft.occupied(layer, node).stream()
           .filter(Draft::isDisk)
           .filter(over -> StackChecks.fits(draft, layer, over))
           .distinct()

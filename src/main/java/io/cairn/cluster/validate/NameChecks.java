@@ -19,7 +19,7 @@ import java.util.Optional;
 final class NameChecks {
   /** The keys of layers whose values may differ by node. */
   private static final List<String> BY_NODE =
-      List.of("over", "on", "protocol", "link", "on-congestion", "rate");
+      List.of("over", "on", "metadata", "protocol", "link", "on-congestion", "rate");
 
   private final Draft draft;
   private final Problems problems;
@@ -40,7 +40,7 @@ final class NameChecks {
   }
 
   private void layer(Value.Fields layer) {
-    Draft.over(layer).forEach(this::known);
+    Draft.occupied(layer).forEach(this::known);
     layer.value("on").map(Draft::words).orElse(List.of()).forEach(this::known);
     layer
         .fields("cache")

@@ -156,7 +156,7 @@ final class StackChecks {
         .layers()
         .forEach(
             (name, layer) -> {
-              for (Value.Word over : Set.copyOf(Draft.over(layer))) {
+              for (Value.Word over : Set.copyOf(Draft.occupied(layer))) {
                 boolean exclusive =
                     fits(draft, layer, over)
                         && Draft.type(layer).offers() != ProvidedKind.ADDRESS // it writes nothing
@@ -194,7 +194,7 @@ final class StackChecks {
     List<String> nodes =
         Draft.hasClientNodes(layer) ? List.of() : stack.nodesOf(name).orElse(List.of());
     for (String node : nodes) {
-      Draft.over(layer, node).stream()
+      Draft.occupied(layer, node).stream()
           .filter(over -> !Draft.isDisk(over) && draft.nodeNames().contains(node))
           .forEach(over -> onNodeBelow(layer, over, node));
     }

@@ -30,6 +30,7 @@ public final class Validator {
     new FloatingIpChecks(draft, stack, problems).run();
     new DrbdChecks(draft, stack, problems).run();
     new DrbdSettingChecks(draft, problems).run();
+    new MetadataDeviceChecks(draft, stack, problems).run();
     new StackedResourceChecks(draft, stack, problems).run();
     new VolumeNameChecks(draft, stack, problems).run();
     new ArrayChecks(draft, stack, problems).run();

@@ -150,7 +150,7 @@ public final class DrbdEngine
                     .flatMap(
                         each -> context.size(context.cluster().below(layer, each), each).stream())
                     .min(Size::compareTo)
-                    .map(Metadata::left));
+                    .map(disk -> Metadata.left((Layer.Drbd) layer, disk)));
   }
 
   @Override
@@ -165,7 +165,10 @@ public final class DrbdEngine
   public Shrinking shrinking(Layer layer, NodeName node, Size device, Context context) {
     return new Shrinking.Refused(
         layer.name()
-            + " is backed by this volume: DRBD's metadata is at the end of each replica, and all replicas would have to shrink at the same moment.",
+            + (((Layer.Drbd) layer).metadata().isPresent()
+                ? " uses this volume,"
+                : " is backed by this volume: DRBD's metadata is at the end of each replica,")
+            + " and all replicas would have to shrink at the same moment.",
         "Declare the current size. To shrink by hand, create a smaller volume with a new resource, and copy the data.");
   }
 

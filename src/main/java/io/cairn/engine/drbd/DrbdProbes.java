@@ -2,6 +2,7 @@ package io.cairn.engine.drbd;
 
 import io.cairn.engine.FencePeer;
 import io.cairn.engine.drbd.command.DrbdUnits;
+import io.cairn.engine.drbd.command.ExternalMetadata;
 import io.cairn.engine.drbd.plan.BackingDiskRename;
 import io.cairn.engine.drbd.plan.NodeSetup;
 import io.cairn.engine.drbd.state.DeclaredResources;
@@ -17,6 +18,7 @@ import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
+import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,6 +81,9 @@ final class DrbdProbes {
     probes.add(new Probe(DrbdFacts.LOG_PROBE, LOG_SCRIPT));
     probes.add(Probe.file(DrbdPaths.MODULES));
     probes.add(Probe.file(DrbdPaths.SCRIPT));
+    if (ExternalMetadata.isOn(node, cluster)) {
+      probes.add(Probe.file(DrbdPaths.METADATA_SCRIPT));
+    }
     if (NodeSetup.takesSnapshots(node, cluster)) {
       probes.add(Probe.file(DrbdPaths.RESYNC_SCRIPT));
     }
@@ -112,7 +117,16 @@ final class DrbdProbes {
             .withShell("restoring", DrbdPaths.restoring(name))
             .withShell("units", String.join(" ", units(name)))
             .text()
+        + ExternalMetadata.of(resource, node, cluster).map(DrbdProbes::external).orElse("meta=\n")
         + RESOURCE_SCRIPT;
+  }
+
+  private static String external(ExternalMetadata metadata) {
+    return "meta=%s; pairing=%s\n%s\n"
+        .formatted(
+            Shell.quote(metadata.device().text()),
+            DrbdPaths.pairing(metadata.resource()),
+            ExternalMetadata.FUNCTIONS);
   }
 
   private static List<String> units(LayerName name) {

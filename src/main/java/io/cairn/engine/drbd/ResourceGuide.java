@@ -17,7 +17,8 @@ record ResourceGuide(Layer.Drbd layer, Cluster cluster) implements LayerGuide {
   @Override
   public List<String> size(LayerSizes measure) {
     return List.of(
-        "The size of the smallest backing device, less DRBD's metadata at its end"
+        "The size of the smallest backing device"
+            + (layer.metadata().isPresent() ? "" : ", less DRBD's metadata at its end")
             + measure.sizes().of(layer.name()).map(size -> ": at most " + size).orElse("")
             + ".");
   }

@@ -15,7 +15,7 @@
  *   cairn-r0.target           everything over the resource
  * </pre>
  *
- * <p>Limits: two nodes, one volume, internal metadata, one replication link. Refused: disks that
+ * <p>Limits: two nodes, one volume, no indexed metadata, one replication link. Refused: disks that
  * hold data, peers of different size, disks in use, metadata of unknown origin; automatic repair of
  * a split brain; promotion without the peer, except after an explicit failover. A promotion is
  * forced only for a resource that is provably new, or with the operator's explicit consent.

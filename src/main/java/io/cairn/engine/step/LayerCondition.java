@@ -17,6 +17,7 @@ public enum LayerCondition {
   READY_FOR_INSERTION("%s ready to be put in on %s"),
   GONE("%s gone from %s"),
   WIPED("%s wiped on %s"),
+  METADATA_WIPED("external metadata of %s wiped on %s"),
   CONFIGURED("%s configured on %s"),
   RELEASED("%s released on %s"),
 

@@ -112,7 +112,7 @@ public final class Units {
 
   private static List<String> groupsBelow(Layer layer, NodeName node, Cluster cluster) {
     List<String> units = new ArrayList<>();
-    for (Below.Backing backing : cluster.allBelow(layer, node)) {
+    for (Below.Backing backing : cluster.occupied(layer, node)) {
       if (backing instanceof Below.OnLayer(var name)) {
         units.addAll(
             switch (cluster.layer(name)) {

@@ -38,6 +38,13 @@ public record DrbdConf(Map<String, Resource> resources) {
       return Optional.ofNullable(options.get(key));
     }
 
+    /** Whether every replica has a metadata device of its own. */
+    public boolean hasMetadataDevices() {
+      return stacked.isEmpty()
+          && replicas.size() == 2
+          && replicas.values().stream().allMatch(it -> it.metadataDevice().isPresent());
+    }
+
     /** Whether that path names the resource's device. */
     public boolean provides(String path) {
       return path.equals("/dev/drbd/by-res/" + name)
@@ -53,6 +60,16 @@ public record DrbdConf(Map<String, Resource> resources) {
    * @param address without the port
    */
   public record Replica(String device, String disk, String metadata, String address, String port) {
+    /** The device of external metadata, unless that has an index, as in {@code /dev/sda1[0]}. */
+    public Optional<String> metadataDevice() {
+      return Optional.of(metadata).filter(it -> it.startsWith("/") && !it.contains("["));
+    }
+
+    /** The backing disk, and the metadata device. */
+    public Stream<String> devices() {
+      return Stream.concat(Stream.of(disk), metadataDevice().stream());
+    }
+
     public Optional<Integer> minor() {
       return Optional.of(device)
           .filter(path -> path.matches("/dev/drbd\\d{1,7}"))
@@ -126,7 +143,7 @@ public record DrbdConf(Map<String, Resource> resources) {
     return new Replica(
         device.contains("minor") ? "/dev/drbd" + device.getLast() : device.getFirst(),
         find.apply("disk").getFirst(),
-        find.apply("meta-disk").getFirst() + find.apply("flexible-meta-disk").getFirst(),
+        String.join("", find.apply("meta-disk")) + find.apply("flexible-meta-disk").getFirst(),
         endpoint.substring(0, Math.max(0, colon)).replaceAll("[\\[\\]]", ""),
         endpoint.substring(colon + 1));
   }

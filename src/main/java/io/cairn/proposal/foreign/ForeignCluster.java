@@ -147,7 +147,8 @@ public record ForeignCluster(List<ForeignServer> servers) {
     return device.isPresent()
         && drbd().resources().values().stream()
             .flatMap(resource -> Stream.ofNullable(resource.replicas().get(server.name().text())))
-            .anyMatch(replica -> blocks.behind(replica.disk()).equals(device));
+            .flatMap(DrbdConf.Replica::devices)
+            .anyMatch(path -> blocks.behind(path).equals(device));
   }
 
   /** The file systems on DRBD that any fstab lists or any server has mounted, by mount point. */

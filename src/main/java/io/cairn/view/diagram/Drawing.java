@@ -161,7 +161,7 @@ record Drawing(
       List<Link> links = new ArrayList<>();
       for (Layer layer : here) {
         boxes.add(box(layer, name));
-        for (Below.Backing backing : stacks.cluster().allBelow(layer, name)) {
+        for (Below.Backing backing : stacks.cluster().occupied(layer, name)) {
           // a GlusterFS client need not have a brick
           if (!(backing instanceof Below.OnLayer(var lower))
               || here.contains(stacks.cluster().layer(lower))) {

@@ -37,7 +37,7 @@ public record Stacks(Cluster cluster, Optional<LiveState> live, Glyphs glyphs) {
     for (Layer layer : cluster.bottomUp()) {
       Set<Layer> joined = new LinkedHashSet<>();
       for (Set<Layer> component : List.copyOf(components)) {
-        if (cluster.lowerLayers(layer).stream().anyMatch(component::contains)) {
+        if (cluster.neededLayers(layer).stream().anyMatch(component::contains)) {
           joined.addAll(component);
           components.remove(component);
         }

@@ -36,7 +36,8 @@ public final class LayerTree {
   private static void grow(Cluster cluster, Layer layer, int depth, List<Line> lines) {
     lines.add(new Line(layer, depth));
     for (Layer above : cluster.above(layer)) {
-      if (last(cluster, cluster.lowerLayers(above)).equals(layer)) {
+      if (cluster.lowerLayers(above).contains(layer)
+          && last(cluster, cluster.lowerLayers(above)).equals(layer)) {
         grow(cluster, above, depth + 1, lines);
       }
     }

@@ -1,6 +1,6 @@
 ## Probe: the markers, units, backing disk and metadata of one resource.
 ## DrbdProbes prepends the variables that it reads.
-## Inputs: active base changed enabled growing limit line_end mark name restoring roles secret units (DrbdProbes and the survey set them)
+## Inputs: active base changed enabled growing limit line_end mark meta name restoring roles secret units (DrbdProbes and the survey set them)
 all_zero() { # from to: exits 0 when every byte between is zero; otherwise prints why
   hole=$D/zero.$name; at=$1; result=0 # the survey removes $D, also when this is killed
   while [ "$at" -lt "$2" ]; do
@@ -24,6 +24,9 @@ done
 [ ! -e "$restoring" ] || echo "going-back-to $(sed -n 's/^# snapshot //p' "$restoring")"
 if [ -s "$secret" ]; then sum=$(sha256sum "$secret"); echo "secret ${sum%% *}"; fi
 for unit in $units; do unit "$unit"; echo "unit $unit $enabled $active"; done
+if [ -n "$meta" ] && [ -z "$blocked" ]; then
+  external=$(metadata_state 2>/dev/null); echo "external $external"
+fi
 if [ ! -b "$disk" ]; then
   echo absent; disk=$base; [ -b "$disk" ] || exit 0
   is=base
@@ -53,6 +56,15 @@ unset IFS
 ids=; until=$size
 # after the disk has grown, the metadata is not at its end until DRBD is resized, but the kernel knows it
 known=$(drbdadm get-gi "$name" 2>/dev/null) || known=
+if [ -n "$meta" ]; then
+  # external metadata counts only for the disk that it describes
+  case $external:$found in
+    paired:*) ids=${known:-$(drbdmeta - v08 "$meta" flex-external get-gi 2>&1)} || ids=; echo "ids $ids" ;;
+    unreadable:*) echo "unreadable it or $meta gives an I/O error"; exit 0 ;;
+    *:drbd*) echo 'carries internal DRBD metadata'; exit 0 ;;
+  esac
+  known=; found=
+fi
 case "$known $found" in [0-9A-F]*|*drbd*)
   ids=${known:-$(drbdmeta - v08 "$disk" internal get-gi 2>&1)} || ids=
   echo "ids $ids"

@@ -71,6 +71,7 @@ public record UnmetNeeds(List<Step> steps, Context context) {
           READY_FOR_INSERTION,
           GONE,
           WIPED,
+          METADATA_WIPED,
           RELEASED,
           PREFERRED,
           BACKING_SIZE_KNOWN,

@@ -30,7 +30,8 @@ record BackingDiskRules(ResourceView view, Context context) {
     for (ResourceView.OnNode on : checked) {
       missing(on).ifPresent(findings::add);
       metadata(on).ifPresent(findings::add);
-      if (on.known().disk().metadata() instanceof Metadata.None) {
+      if (on.known().disk().metadata() instanceof Metadata.None
+          && !new ExternalMetadataRules(view, context).isUnpaired(on)) {
         inUse(on).or(() -> carries(on)).ifPresent(findings::add);
       }
     }

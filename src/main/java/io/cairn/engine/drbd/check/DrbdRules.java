@@ -98,6 +98,11 @@ public final class DrbdRules {
     if (otherNodes.isPresent()) {
       return List.of(otherNodes.get());
     }
+    ExternalMetadataRules external = new ExternalMetadataRules(view, context);
+    Optional<Finding> moved = external.moved();
+    if (moved.isPresent()) {
+      return List.of(moved.get());
+    }
     List<Finding> findings = new ArrayList<>();
     if (view.needsInsertion()) {
       new StackedResourceInsertion(view, context).finding().ifPresent(findings::add);
@@ -109,6 +114,7 @@ public final class DrbdRules {
     outdatedScript(view).ifPresent(findings::add);
     StackedResourceRules.growth(view, context).ifPresent(findings::add);
     findings.addAll(new BackingDiskRules(view, context).findings());
+    findings.addAll(external.findings());
     findings.addAll(new StateRules(view, context).findings());
     GroupRules.split(view.declared(), context).ifPresent(findings::add);
     GroupRules.joinsUnbuilt(view.declared(), context).ifPresent(findings::add);

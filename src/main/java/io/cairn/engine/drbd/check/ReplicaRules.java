@@ -4,6 +4,7 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
+import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.plan.ReplicaRebuild;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.plan.SplitBrain;
@@ -44,8 +45,8 @@ public record ReplicaRules(ResourceView view, Context context) {
                 .because(
                     "DRBD detaches a disk after an I/O error. The node now uses the peer's replica only.",
                     "Look for disk errors. Replace the disk with a blank one, change its path in the file if necessary, and apply."
-                        + " If the disk is sound, attach it again:\n  journalctl --dmesg | grep -i error\n  drbdadm attach "
-                        + view.name()
+                        + " If the disk is sound, attach it again:\n  journalctl --dmesg | grep -i error\n  "
+                        + attach()
                         + demotion(minor)))
         : Optional.empty();
   }
@@ -81,8 +82,15 @@ public record ReplicaRules(ResourceView view, Context context) {
                 "a comparison with the replica on " + peer)
             .because(
                 "DRBD calls any replica UpToDate beside a diskless peer. The missing disk may have newer writes.",
-                "Bring that disk back, then on %1$s:\n  drbdadm attach %2$s\nIf it is lost for good, power %1$s off, and discard any such writes:\n  cairn failover %2$s %3$s --accept-data-loss %2$s"
-                    .formatted(peer, view.name(), on.node())));
+                "Bring that disk back, then on %1$s:\n  %4$s\nIf it is lost for good, power %1$s off, and discard any such writes:\n  cairn failover %2$s %3$s --accept-data-loss %2$s"
+                    .formatted(peer, view.name(), on.node(), attach())));
+  }
+
+  /** drbdadm alone would attach any disk with external metadata. */
+  private String attach() {
+    return view.declared().metadata().isPresent()
+        ? DrbdCommands.adjust(view.declared()).toShell()
+        : "drbdadm attach " + view.name();
   }
 
   /** A diskless primary has written to this replica, and now has a blank disk. */

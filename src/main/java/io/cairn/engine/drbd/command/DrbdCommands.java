@@ -6,6 +6,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.DrbdShell;
 import io.cairn.engine.step.SecretFile;
 import io.cairn.engine.systemd.Units;
+import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,8 +55,8 @@ public final class DrbdCommands {
   }
 
   /** {@code drbdadm adjust}, with the secret masked in its output. */
-  public static Command adjust(LayerName resource) {
-    return Command.script("sh " + DrbdPaths.SCRIPT + " up " + resource);
+  public static Command adjust(Layer.Drbd resource) {
+    return Command.script("sh " + DrbdPaths.upScript(resource) + " up " + resource.name());
   }
 
   public static Command connect(LayerName resource, String... options) {

@@ -28,7 +28,13 @@ public final class DrbdConfig {
   }
 
   /** One host's part of a resource. */
-  public record Peer(NodeName node, IpAddress address, DevicePath disk) {}
+  public record Peer(
+      NodeName node, IpAddress address, DevicePath disk, Optional<DevicePath> metadata) {
+    /** A host with internal metadata. */
+    public Peer(NodeName node, IpAddress address, DevicePath disk) {
+      this(node, address, disk, Optional.empty());
+    }
+  }
 
   /** The blocks that a resync requests from its source. */
   public enum Resync {
@@ -291,7 +297,7 @@ public final class DrbdConfig {
         + (nodeId < 0 ? "" : "    node-id %d;\n".formatted(nodeId))
         + "    device %s minor %d;\n".formatted(slot.device(), slot.minor())
         + "    disk %s;\n".formatted(word(peer.disk()))
-        + "    meta-disk internal;\n"
+        + "    meta-disk %s;\n".formatted(peer.metadata().map(DrbdConfig::word).orElse("internal"))
         + "    address %s:%d;\n  }\n".formatted(address, slot.port());
   }
 

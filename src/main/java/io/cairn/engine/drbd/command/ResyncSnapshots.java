@@ -54,6 +54,10 @@ public record ResyncSnapshots(Layer.Drbd resource, Cluster cluster) {
   }
 
   private Optional<Kind> kind() {
+    // a snapshot without the metadata is no replica to return to
+    if (resource.metadata().isPresent()) {
+      return Optional.empty();
+    }
     return switch (resource.options().resyncSnapshot()) {
       case DrbdOptions.ResyncSnapshot.WHERE_THIN -> Optional.of(Kind.THIN);
       case DrbdOptions.ResyncSnapshot.ALWAYS -> Optional.of(Kind.ANY);

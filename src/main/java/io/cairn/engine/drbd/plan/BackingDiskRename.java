@@ -108,7 +108,7 @@ public record BackingDiskRename(ResourceView view, Context context) {
     return up.mark(PlanSymbol.CHANGE)
         .guard(view.guards().isTheOneMeant())
         .guard(view.guards().isUpToDateOnBoth())
-        .runs(DrbdCommands.adjust(view.name()), view.waits().connection(), view.waits().sync())
+        .runs(DrbdCommands.adjust(view.declared()), view.waits().connection(), view.waits().sync())
         .check(isAttached(on.node()))
         .check(view.guards().isUpToDateOnBoth())
         .needs(afterTheOther(on.node()))

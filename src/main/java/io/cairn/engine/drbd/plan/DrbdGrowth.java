@@ -61,7 +61,7 @@ public record DrbdGrowth(ResourceView view, Context context) {
       context.sizeGrown(context.cluster().below(view.declared(), node), node).ifPresent(disks::add);
     }
     return disks.size() == view.nodes().size()
-        ? disks.stream().min(Size::compareTo).map(Metadata::left)
+        ? disks.stream().min(Size::compareTo).map(disk -> Metadata.left(view.declared(), disk))
         : Optional.empty();
   }
 

@@ -100,7 +100,7 @@ public final class DrbdPlanner {
               .mark(PlanSymbol.CHANGE)
               .guard(view.guards().isTheOneMeant())
               .guard(view.guards().isDisklessWithGoodPeer())
-              .runs(DrbdCommands.adjust(view.name()))
+              .runs(DrbdCommands.adjust(view.declared()))
               .check(view.guards().isUp())
               .build());
     } else if (newName.isFor(on)) {
@@ -140,7 +140,7 @@ public final class DrbdPlanner {
           upStep(on, "Connect to the peer", "the resource is StandAlone")
               .mark(PlanSymbol.CHANGE)
               .guard(view.guards().isTheOneMeant())
-              .runs(DrbdCommands.adjust(view.name()))
+              .runs(DrbdCommands.adjust(view.declared()))
               .check(view.guards().isUp())
               .build());
     }

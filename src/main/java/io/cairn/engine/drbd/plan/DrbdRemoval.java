@@ -4,8 +4,10 @@ import io.cairn.engine.Context;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.command.DrbdGuards;
 import io.cairn.engine.drbd.command.DrbdUnits;
+import io.cairn.engine.drbd.command.ExternalMetadata;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.Metadata;
+import io.cairn.engine.drbd.state.MetadataPairing;
 import io.cairn.engine.drbd.state.ResourceFile;
 import io.cairn.engine.step.BlankDevice;
 import io.cairn.engine.step.Command;
@@ -45,11 +47,16 @@ public final class DrbdRemoval {
       boolean isOurs = view.file(on.node()).filter(ResourceFile::isOurs).isPresent();
       boolean hasReplica = isOurs && view.seen().contains(on) && hasMetadata(on);
       // a resource can be up without its backing disk
-      if (hasReplica || (isOurs && on.minor().isPresent())) {
+      boolean hasExternal =
+          isOurs && on.known().pairing().filter(MetadataPairing::isOwn).isPresent();
+      if (hasReplica || hasExternal || (isOurs && on.minor().isPresent())) {
         steps.add(down(on.node()));
       }
       if (hasReplica) {
         steps.add(wipe(on));
+      }
+      if (hasExternal) {
+        steps.add(wipeExternal(on));
       }
       if (isOurs || isAnythingLeft(on)) {
         steps.add(remove(on.node()));
@@ -126,13 +133,36 @@ public final class DrbdRemoval {
         .guard(view.guards().isDown())
         .guard(view.guards().isBackedBy(disk))
         .runs(
-            Command.exec("drbdadm", "--", "--force", "wipe-md", view.name() + "/0"),
+            view.declared().metadata().isPresent()
+                ? ExternalMetadata.of(view.declared(), node, context.cluster())
+                    .orElseThrow()
+                    .check()
+                : Command.exec("drbdadm", "--", "--force", "wipe-md", view.name() + "/0"),
             Command.exec("wipefs", "--all", disk.text()),
             BlankDevice.zero(disk))
         .check(DrbdGuards.isWithoutSignature(disk))
         .check(BlankDevice.isZeroAtItsBeginning(disk))
         .needs(down(view.name(), node))
         .provides(LayerCondition.WIPED.of(view.name(), node))
+        .build();
+  }
+
+  /** After the data: only the metadata shows that the backing disk is this resource's. */
+  private Step wipeExternal(ResourceView.OnNode on) {
+    NodeName node = on.node();
+    ExternalMetadata external =
+        ExternalMetadata.of(view.declared(), node, context.cluster()).orElseThrow();
+    Step.Builder step =
+        Step.layer(view.name(), "wipe-metadata", node)
+            .says("Destroy the metadata on " + external.device(), "the resource is to be destroyed")
+            .mark(PlanSymbol.DESTROY)
+            .effect(Effect.DESTRUCTIVE)
+            .guard(view.guards().isDown());
+    external.isFree(on.facts().node()).forEach(step::guard);
+    return step.runs(external.erase())
+        .check(external.is(MetadataPairing.BLANK))
+        .needs(down(view.name(), node), LayerCondition.WIPED.of(view.name(), node))
+        .provides(LayerCondition.METADATA_WIPED.of(view.name(), node))
         .build();
   }
 
@@ -168,8 +198,13 @@ public final class DrbdRemoval {
             DrbdPaths.changed(view.name()),
             DrbdPaths.oldMark(view.name()),
             Units.holderMark(view.name())));
-    return Step.layer(view.name(), "remove", node)
-        .says("Remove the resource's configuration, shared secret and units", "they still exist")
+    Step.Builder step = Step.layer(view.name(), "remove", node);
+    if (view.declared().metadata().isPresent()) {
+      commands.add(Command.exec("rm", "-f", DrbdPaths.pairing(view.name())));
+      step.needs(LayerCondition.METADATA_WIPED.of(view.name(), node));
+    }
+    return step.says(
+            "Remove the resource's configuration, shared secret and units", "they still exist")
         .mark(PlanSymbol.DESTROY)
         .guard(view.guards().isDown())
         .runs(commands)

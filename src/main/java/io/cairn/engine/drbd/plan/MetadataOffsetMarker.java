@@ -37,7 +37,9 @@ public record MetadataOffsetMarker(ResourceView view, Context context) {
 
   /** Runs right before the disk grows; empty if there is no metadata to leave behind. */
   public List<Command> beforeGrowth(NodeName node) {
-    return isOverPair(node) || !hasMetadata(node) ? List.of() : List.of(write(disk(node)));
+    return isOverPair(node) || view.declared().metadata().isPresent() || !hasMetadata(node)
+        ? List.of()
+        : List.of(write(disk(node)));
   }
 
   /** Writes the stacked resource's marker on both nodes of a pair before their disks grow. */

@@ -5,6 +5,7 @@ import io.cairn.engine.FencePeer;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.command.DrbdConfig;
 import io.cairn.engine.drbd.command.DrbdGuards;
+import io.cairn.engine.drbd.command.ExternalMetadata;
 import io.cairn.engine.drbd.command.NodeScript;
 import io.cairn.engine.drbd.command.ResyncScript;
 import io.cairn.engine.drbd.command.ResyncSnapshots;
@@ -78,6 +79,9 @@ public record NodeSetup(NodeName node, DrbdFacts facts, Cluster cluster) {
     }
     put(MODULES, commands, why);
     put(NodeScript.file(), commands, why);
+    if (ExternalMetadata.isOn(node, cluster)) {
+      put(ExternalMetadata.script(), commands, why);
+    }
     if (takesSnapshots(node, cluster)) {
       put(ResyncScript.file(), commands, why);
     }

@@ -160,7 +160,7 @@ public record ReplicaRebuild(ResourceView view, ResourceView.OnNode from, Resour
         .at(new DevicePath(view.slot().device()))
         .map(device -> device.size())
         .filter(size -> size.bytes() > 0)
-        .or(() -> from.known().disk().size().map(Metadata::left));
+        .or(() -> from.known().disk().size().map(disk -> Metadata.left(view.declared(), disk)));
   }
 
   private Optional<Finding> tooSmall(Context context) {
@@ -172,7 +172,7 @@ public record ReplicaRebuild(ResourceView view, ResourceView.OnNode from, Resour
     if (disk.isEmpty() || isAsLarge) {
       return Optional.empty();
     }
-    Size usableSize = Metadata.left(disk.get());
+    Size usableSize = Metadata.left(view.declared(), disk.get());
     return needed()
         .filter(size -> size.bytes() > usableSize.bytes())
         .map(

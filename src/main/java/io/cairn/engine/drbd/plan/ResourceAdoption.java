@@ -19,7 +19,7 @@ record ResourceAdoption(ResourceView view, Context context) {
 
   /** Completes the step that provides {@link DrbdPlanner#up}. */
   Step step(ResourceView.OnNode on, Step.Builder step) {
-    String adjust = DrbdCommands.adjust(view.name()).toShell();
+    String adjust = DrbdCommands.adjust(view.declared()).toShell();
     // DRBD refuses a new csums-alg during the resync that follows the attach (drbd_nl.c,
     // ERR_CSUMS_RESYNC_RUNNING)
     Command script =

@@ -6,6 +6,7 @@ import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.command.DrbdConfig;
 import io.cairn.engine.drbd.command.DrbdGuards;
 import io.cairn.engine.drbd.command.DrbdUnits;
+import io.cairn.engine.drbd.command.ExternalMetadata;
 import io.cairn.engine.drbd.command.FencePeerHandlers;
 import io.cairn.engine.drbd.command.ResyncSnapshots;
 import io.cairn.engine.drbd.state.BackingContent;
@@ -13,6 +14,7 @@ import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.Metadata;
+import io.cairn.engine.drbd.state.MetadataPairing;
 import io.cairn.engine.drbd.state.ReplicationLink;
 import io.cairn.engine.drbd.state.ResourceFile;
 import io.cairn.engine.drbd.state.ResyncRate;
@@ -75,7 +77,10 @@ final class ResourceSetup {
                 false;
           };
       if (isToBeMade) {
-        steps.add(createMetadata(on));
+        steps.add(
+            external(on.node())
+                .map(it -> createExternal(on, it))
+                .orElseGet(() -> createMetadata(on)));
       }
       if (on.known().disk().metadata() instanceof Metadata.ToInsert) {
         steps.addAll(new StackedResourceInsertion(view, context).steps());
@@ -158,7 +163,13 @@ final class ResourceSetup {
   private List<DrbdConfig.Peer> ends() {
     ReplicationLink link = new ReplicationLink(context.cluster(), view.declared());
     return view.nodes().stream()
-        .map(node -> new DrbdConfig.Peer(node, link.address(node).orElseThrow(), disk(node)))
+        .map(
+            node ->
+                new DrbdConfig.Peer(
+                    node,
+                    link.address(node).orElseThrow(),
+                    disk(node),
+                    external(node).map(ExternalMetadata::device)))
         .toList();
   }
 
@@ -214,6 +225,14 @@ final class ResourceSetup {
               }
               commands.add(Command.put(file(on)));
             });
+    if (context.isAdopting() && on.isUpToDate() && !view.isBroughtUp(on)) {
+      external(on.node())
+          .ifPresent(
+              metadata -> {
+                why.add("its external metadata must be recorded before a boot");
+                commands.add(metadata.check());
+              });
+    }
     units(on, commands, why);
     if (commands.isEmpty()) {
       return Optional.empty();
@@ -307,6 +326,34 @@ final class ResourceSetup {
         .needs(context.belowReady(view.declared(), node))
         .needs(view.lowerActive(node))
         .needs(configured(view.name(), node))
+        .provides(metadata(view.name(), node))
+        .build();
+  }
+
+  private Optional<ExternalMetadata> external(NodeName node) {
+    return ExternalMetadata.of(view.declared(), node, context.cluster());
+  }
+
+  private Step createExternal(ResourceView.OnNode on, ExternalMetadata external) {
+    NodeName node = on.node();
+    Step.Builder step =
+        Step.layer(view.name(), "create-metadata", node)
+            .says(
+                "Create DRBD metadata for " + disk(node) + " on " + external.device(),
+                whyWithout(on))
+            .effect(Effect.DESTRUCTIVE);
+    blank(on, disk(node)).forEach(step::guard);
+    external.isFree(on.facts().node()).forEach(step::guard);
+    if (on.minor().isEmpty()) {
+      // a unit that has refused the disk keeps retrying
+      step.runs(Command.exec("systemctl", "stop", DrbdPaths.upUnit(view.name())));
+    }
+    return step.guard(external.is(MetadataPairing.BLANK, MetadataPairing.ORPHANED))
+        .guard(external.covers(disk(node)))
+        .runs(external.create())
+        .check(view.guards().isJustCreated())
+        .needs(context.belowReady(view.declared(), node))
+        .needs(NodeSetup.done(node), configured(view.name(), node))
         .provides(metadata(view.name(), node))
         .build();
   }

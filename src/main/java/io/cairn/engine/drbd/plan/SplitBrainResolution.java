@@ -2,6 +2,7 @@ package io.cairn.engine.drbd.plan;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.command.DrbdCommands;
+import io.cairn.engine.drbd.command.ExternalMetadata;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.LayerCondition;
@@ -81,8 +82,10 @@ public record SplitBrainResolution(
         .guard(view.guards().isBackedBy(context.deviceBelow(view.declared(), node)))
         .runs(
             DrbdCommands.down(view.name()),
-            DrbdCommands.renewMetadata(view.name()),
-            DrbdCommands.adjust(view.name()))
+            ExternalMetadata.of(view.declared(), node, context.cluster())
+                .map(ExternalMetadata::create)
+                .orElseGet(() -> DrbdCommands.renewMetadata(view.name())),
+            DrbdCommands.adjust(view.declared()))
         .check(view.guards().isUp())
         .build();
   }

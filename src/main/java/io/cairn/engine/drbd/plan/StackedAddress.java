@@ -43,7 +43,7 @@ record StackedAddress(ResourceView view, Context context) {
               "ip address replace "
                   + ReplicationLink.stackedAddress(view.declared(), on.node(), context.cluster())));
     }
-    commands.add(DrbdCommands.adjust(view.name()));
+    commands.add(DrbdCommands.adjust(view.declared()));
     previous(on).map(StackedAddress::remove).ifPresent(commands::add);
     return List.copyOf(commands);
   }

@@ -1,6 +1,7 @@
 package io.cairn.engine.drbd.state;
 
 import io.cairn.engine.systemd.Units;
+import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 
 /** The paths and unit names of a resource on a node. */
@@ -9,6 +10,7 @@ public final class DrbdPaths {
   public static final String MODULES = "/etc/modules-load.d/cairn-drbd.conf";
   public static final String SCRIPT = "/usr/local/lib/cairn/drbd.sh";
   public static final String RESYNC_SCRIPT = "/usr/local/lib/cairn/resync.sh";
+  public static final String METADATA_SCRIPT = "/usr/local/lib/cairn/drbd-metadata.sh";
   public static final String SECRETS = "/var/lib/cairn/secrets";
   public static final String ROLES = "/var/lib/cairn/drbd";
 
@@ -33,6 +35,16 @@ public final class DrbdPaths {
    */
   public static String growing(LayerName resource) {
     return ROLES + "/" + resource + ".growing";
+  }
+
+  /** The record of which backing disk the external metadata describes. */
+  public static String pairing(LayerName resource) {
+    return ROLES + "/" + resource + ".pairing";
+  }
+
+  /** The script whose {@code up} attaches the resource's disk. */
+  public static String upScript(Layer.Drbd resource) {
+    return resource.metadata().isPresent() ? METADATA_SCRIPT : SCRIPT;
   }
 
   /** The marker of a rewritten resource file that is not applied yet. */

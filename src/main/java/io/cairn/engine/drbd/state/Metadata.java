@@ -1,5 +1,6 @@
 package io.cairn.engine.drbd.state;
 
+import io.cairn.graph.Layer;
 import io.cairn.graph.unit.Size;
 
 /** The state of the DRBD metadata on a backing disk. */
@@ -11,6 +12,19 @@ public sealed interface Metadata {
   static Size left(Size disk) {
     long sectors = disk.sectors();
     return new Size(Math.max(0, sectors - Math.ceilDiv(sectors, 1L << 18) * 8 - 72) * 512);
+  }
+
+  /** The usable size of that resource's backing disk. */
+  static Size left(Layer.Drbd resource, Size disk) {
+    return resource.metadata().isPresent() ? disk : left(disk);
+  }
+
+  /**
+   * The smallest external metadata device, in whole MiB: DRBD takes none below 1 MiB (drbd_nl.c,
+   * drbd_adm_attach).
+   */
+  static Size external(Size disk) {
+    return Size.mebibytes(Math.ceilDiv(disk.bytes() - left(disk).bytes(), 1L << 20));
   }
 
   /** No metadata: the disk was never part of a resource. */

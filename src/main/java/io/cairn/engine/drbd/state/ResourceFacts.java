@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  *     no growth is under way
  * @param settings whether the resource file is applied
  * @param goingBackTo the snapshot of an interrupted rollback
+ * @param pairing empty with internal metadata, or if reading the devices blocks
  */
 public record ResourceFacts(
     Disk disk,
@@ -30,7 +31,8 @@ public record ResourceFacts(
     Map<String, String> units,
     Optional<String> growing,
     Settings settings,
-    Optional<String> goingBackTo) {
+    Optional<String> goingBackTo,
+    Optional<MetadataPairing> pairing) {
   public ResourceFacts {
     roles = List.copyOf(roles);
     units = Map.copyOf(units);
@@ -73,7 +75,8 @@ public record ResourceFacts(
 
   /** These facts with another backing disk. */
   public ResourceFacts with(Disk other) {
-    return new ResourceFacts(other, mark, roles, secretSum, units, growing, settings, goingBackTo);
+    return new ResourceFacts(
+        other, mark, roles, secretSum, units, growing, settings, goingBackTo, pairing);
   }
 
   /** Parses the reply to the resource's probe. */
@@ -105,7 +108,8 @@ public record ResourceFacts(
         values(lines, "text " + DrbdPaths.changed(resource)).findFirst().isPresent()
             ? Settings.NOT_YET
             : Settings.IN_FORCE,
-        values(lines, "going-back-to").findFirst());
+        values(lines, "going-back-to").findFirst(),
+        values(lines, "external").findFirst().map(MetadataPairing::parse));
   }
 
   private static Disk disk(List<String> lines) {

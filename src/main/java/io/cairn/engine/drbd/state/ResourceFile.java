@@ -33,7 +33,8 @@ public record ResourceFile(String path, String sum, String text, Meaning meaning
 
   private static final Pattern END =
       Pattern.compile("on(?<=\\bon)\\s+\"?([A-Za-z0-9_.-]+)\"?\\s*\\{([^}]*)\\}");
-  private static final Pattern DISK = Pattern.compile("\\bdisk\\s+\"?([^\\s\";]+)");
+  private static final Pattern EXTERNAL = Pattern.compile("meta-disk\\s+\"?/");
+  private static final Pattern DISK = Pattern.compile("(?<!-)\\bdisk\\s+\"?([^\\s\";]+)");
   private static final Pattern ADDRESS =
       Pattern.compile("\\baddress\\s+(?:ipv[46]\\s+)?\\[?([^\\s;\\]]+?)\\]?:\\d+\\s*;");
 
@@ -145,6 +146,11 @@ public record ResourceFile(String path, String sum, String text, Meaning meaning
 
   private static Optional<String> first(Pattern pattern, String text) {
     return pattern.matcher(text).results().map(found -> found.group(1)).findFirst();
+  }
+
+  /** Whether any host has its metadata on a device of its own. */
+  public boolean hasExternalMetadata() {
+    return EXTERNAL.matcher(effective()).find();
   }
 
   /** The text without comments. */

@@ -1,0 +1,81 @@
+package io.cairn.engine.drbd.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cairn.engine.drbd.state.DrbdPaths;
+import io.cairn.provider.lab.local.LocalCommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The node's script with the real drbdadm and drbdmeta, on loop devices. Needs root. */
+@Tag("slow")
+class MetadataPairingTest {
+  private static final String SETUP =
+      """
+    cd "$1"
+    mount -t tmpfs none /var/lib/drbd
+    trap 'losetup --detach $loops; rm -f disk other meta' EXIT
+    for name in disk other meta; do
+      truncate --size 8M $name.img
+      ln -s "$(losetup --find --show $name.img)" $name
+      loops="${loops:-} $(readlink $name)"
+    done
+    cat > conf <<END
+    global { usage-count no; }
+    resource r0 {
+      device minor 77; disk "$PWD/disk"; meta-disk "$PWD/meta";
+      on $(uname -n) { address 127.0.0.1:7788; }
+      on peer { address 127.0.0.2:7788; }
+    }
+    END
+    run() { sh script "$1" r0; }
+    fill() { dd if=/dev/$2 of=$1 bs=1M count=1 oflag=direct status=none; }
+    md() { drbdmeta --force 77 v08 meta flex-external "$@"; }
+    use() { run create; fill disk urandom; md set-gi 1234:0:0:0:1:1; }
+    echo 'echo attached' > attach
+    """;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    true                                               | blank
+    run create                                         | paired attached
+    use                                                | paired attached
+    use; fill disk zero                                | orphaned
+    use; fill other urandom; mv other disk             | orphaned
+    use; fill other urandom; mv other disk; run pair   | paired attached
+    use; mv other disk; run create                     | paired attached
+    use; mv other meta                                 | blank
+    use; md write-dev-uuid 99                          | foreign
+    use; rm r0.pairing                                 | foreign
+    use; run erase                                     | blank
+    run erase; fill meta urandom                       | orphaned
+    run erase; mkswap meta                             | foreign
+    fill meta urandom; if run create; then exit 1; fi  | foreign
+    """)
+  void attachesOnlyTheDiskThatTheMetadataDescribes(
+      String change, String expected, @TempDir Path folder) throws IOException {
+    Files.writeString(
+        folder.resolve("script"),
+        "drbdadm() { /lib/drbd/drbdadm-84 --config-file conf \"$@\"; }\n"
+            + ExternalMetadata.script()
+                .text()
+                .replace(DrbdPaths.ROLES, folder.toString())
+                .replace(DrbdPaths.SCRIPT, "attach"));
+    String script = SETUP + change + "\necho result: $(exec 2> /dev/null; run state; run up)";
+
+    LocalCommand.Result result =
+        LocalCommand.of(
+                "unshare", "--mount", "--net", "sh", "-euc", script, "sh", folder.toString())
+            .run(_ -> {});
+
+    assertThat(result.output().strip()).endsWith("result: " + expected);
+  }
+}
