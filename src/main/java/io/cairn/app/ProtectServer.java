@@ -29,8 +29,10 @@ public record ProtectServer(Invocation invocation) {
    *
    * @param data {@code HOST:/MOUNT}
    * @param name the cluster's name; in the lab, that of the lab
+   * @param metadata the first server's device for external metadata
    */
-  public void describe(String data, String second, Optional<String> name) {
+  public void describe(
+      String data, String second, Optional<String> name, Optional<String> metadata) {
     int colon = data.indexOf(":/");
     if (colon < 0) {
       throw new UserException(
@@ -48,7 +50,7 @@ public record ProtectServer(Invocation invocation) {
                 name)
             .survey(Session::survey);
     ProtectionProposal proposal =
-        new ProtectionProposal(servers.getFirst(), mount, servers.getLast());
+        new ProtectionProposal(servers.getFirst(), mount, servers.getLast(), metadata);
     refuse(mount, proposal.obstacles());
     invocation.source().createChecked(proposal.text(name.orElseGet(proposal::clusterName)));
   }

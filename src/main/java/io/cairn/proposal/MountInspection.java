@@ -2,6 +2,7 @@ package io.cairn.proposal;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.Engine;
+import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.lvm.state.Lv;
@@ -107,14 +108,35 @@ public record MountInspection(String mount, NodeFacts facts) {
       found.add(
           "it needs one line in /etc/fstab, without noauto, ro, x-systemd.automount and x-systemd.growfs");
     }
-    volume()
-        .ifPresentOrElse(
-            volume -> volumeObstacle(volume).ifPresent(found::add),
-            () ->
-                found.add(
-                    values("source").getFirst()
-                        + " is not a logical volume, so it cannot be extended for DRBD's metadata"));
+    if (device()
+        .filter(
+            it ->
+                facts.blocks().drbdBelow(it).isEmpty()
+                    && it.type().matches("disk|part|lvm|raid\\d+"))
+        .isEmpty()) {
+      found.add(
+          values("source").getFirst() + " is not a local disk, partition, array or logical volume");
+    }
     return found;
+  }
+
+  /** The reason why the mounted device cannot grow by DRBD's metadata, whatever space is free. */
+  public Optional<String> extensionObstacle() {
+    return volume()
+        .map(this::volumeObstacle)
+        .orElseGet(
+            () ->
+                values("source").stream()
+                    .findFirst()
+                    .map(
+                        source ->
+                            source
+                                + " is not a logical volume, so it cannot be extended for DRBD's metadata"));
+  }
+
+  /** The device that is mounted. */
+  public Optional<BlockDevices.Device> device() {
+    return values("source").stream().findFirst().flatMap(facts.blocks()::behind);
   }
 
   private Optional<String> volumeObstacle(Lv volume) {

@@ -1,6 +1,7 @@
 package io.cairn.proposal;
 
 import io.cairn.engine.drbd.state.Metadata;
+import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.Vg;
 import io.cairn.graph.name.LayerName;
@@ -13,7 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The cluster file that replicates a file system of the first server to the second. */
-public record ProtectionProposal(ForeignServer first, String mount, ForeignServer second) {
+public record ProtectionProposal(
+    ForeignServer first, String mount, ForeignServer second, Optional<String> metadata) {
   /** The smallest volume that leaves that size beside DRBD's internal metadata. */
   public static Size withMetadata(Size data) {
     Extents extents = Extents.holding(data);
@@ -37,18 +39,11 @@ public record ProtectionProposal(ForeignServer first, String mount, ForeignServe
     if (!found.isEmpty()) {
       return found;
     }
-    Lv volume = inspection().volume().orElseThrow();
-    Size size = withMetadata(volume.size());
-    Size added = new Size(size.bytes() - volume.size().bytes());
-    if (groupsWith(added, first).noneMatch(volume.group()::equals)) {
-      found.add(
-          "%s needs %s free for DRBD's metadata, in extents of 4 MiB; nothing is shrunk, so add a disk with vgextend"
-              .formatted(volume.group(), added));
-    }
-    if (secondGroup(volume).isEmpty()) {
+    choice().map(MetadataChoice::obstacle).orElseGet(this::extensionObstacle).ifPresent(found::add);
+    if (secondGroup().isEmpty()) {
       found.add(
           "%s needs a volume group with %s free, in extents of 4 MiB: vgcreate %s DISK"
-              .formatted(second.name(), size, volume.group()));
+              .formatted(second.name(), spaceOnSecond(), preferredGroup()));
     }
     if (inspection().users().isEmpty()) {
       found.add("no running service uses " + mount + "; start the service, so that Cairn finds it");
@@ -68,10 +63,46 @@ public record ProtectionProposal(ForeignServer first, String mount, ForeignServe
         .filter(LayerName::isValid);
   }
 
-  private Optional<String> secondGroup(Lv volume) {
-    List<String> groups = groupsWith(withMetadata(volume.size()), second).toList();
-    return groups.contains(volume.group())
-        ? Optional.of(volume.group())
+  private BlockDevices.Device data() {
+    return inspection().device().orElseThrow();
+  }
+
+  private Optional<MetadataChoice> choice() {
+    return metadata.map(path -> new MetadataChoice(path, data(), first.facts()));
+  }
+
+  private Optional<String> extensionObstacle() {
+    Size added = new Size(withMetadata(data().size()).bytes() - data().size().bytes());
+    return inspection()
+        .extensionObstacle()
+        .or(
+            () ->
+                Optional.of(preferredGroup())
+                    .filter(group -> groupsWith(added, first).noneMatch(group::equals))
+                    .map(
+                        group ->
+                            "%s needs %s free for DRBD's metadata, in extents of 4 MiB"
+                                .formatted(group, added)))
+        .map(
+            cause ->
+                "%s; nothing is shrunk, so name a blank device of at least %s with --metadata"
+                    .formatted(cause, Metadata.external(data().size())));
+  }
+
+  private Size spaceOnSecond() {
+    return choice()
+        .map(it -> new Size(it.replica().bytes() + it.onPeer().bytes()))
+        .orElseGet(() -> withMetadata(data().size()));
+  }
+
+  private String preferredGroup() {
+    return inspection().volume().map(Lv::group).orElse("vg0");
+  }
+
+  private Optional<String> secondGroup() {
+    List<String> groups = groupsWith(spaceOnSecond(), second).toList();
+    return groups.contains(preferredGroup())
+        ? Optional.of(preferredGroup())
         : groups.stream().findFirst();
   }
 
@@ -86,13 +117,20 @@ public record ProtectionProposal(ForeignServer first, String mount, ForeignServe
           "address: " + YamlScalars.text(network.addressOf(server).shortText()));
     }
     draft.networks.add("replication", network.subnet(), network.nic(), "DRBD does not encrypt");
-    String over = volumes(draft, inspection().volume().orElseThrow());
+    Devices devices =
+        choice()
+            .map(it -> separate(draft, it))
+            .orElseGet(
+                () ->
+                    new Devices(
+                        "over: " + volumes(draft, inspection().volume().orElseThrow()), ""));
     String resource = draft.name("r0");
     draft.layers.add(
         resource,
         "the data is copied from the source",
         "type: drbd",
-        "over: " + over,
+        devices.over(),
+        devices.metadata(),
         "prefer: " + first.name(),
         "source: " + first.name());
     String data = draft.name(resource + "-data");
@@ -114,8 +152,29 @@ public record ProtectionProposal(ForeignServer first, String mount, ForeignServe
     return Proposal.clusterName(servers());
   }
 
+  /** Two keys of the resource; an empty one is omitted. */
+  private record Devices(String over, String metadata) {}
+
+  private Devices separate(FileDraft draft, MetadataChoice choice) {
+    String group = secondGroup().orElseThrow();
+    draft.claim(group);
+    second.volumes(group).forEach(volume -> draft.claim(volume.name()));
+    String replica = draft.name("r0-disk");
+    String meta = draft.name("r0-meta");
+    group(draft, group, "nodes: [" + second.name() + "]");
+    lv(draft, group, replica, choice.replica(), "the second replica");
+    lv(draft, group, meta, choice.onPeer(), "its DRBD metadata");
+    return new Devices(
+        "over: " + perNode(choice.dataName(), replica),
+        "metadata: " + perNode(choice.metadataName(), meta));
+  }
+
+  private String perNode(String onFirst, String onSecond) {
+    return "{ %s: %s, %s: %s }".formatted(first.name(), onFirst, second.name(), onSecond);
+  }
+
   private String volumes(FileDraft draft, Lv volume) {
-    String other = secondGroup(volume).orElseThrow();
+    String other = secondGroup().orElseThrow();
     Stream.of(volume.group(), volume.name(), other).forEach(draft::claim);
     Size size = withMetadata(volume.size());
     if (other.equals(volume.group())) {
@@ -125,20 +184,27 @@ public record ProtectionProposal(ForeignServer first, String mount, ForeignServe
     String replica = draft.name(volume.name());
     volume(draft, volume.group(), volume.name(), size, "nodes: [" + first.name() + "]");
     volume(draft, other, replica, size, "nodes: [" + second.name() + "]");
-    return "{ %s: %s, %s: %s }"
-        .formatted(first.name(), YamlScalars.text(volume.name()), second.name(), replica);
+    return perNode(YamlScalars.text(volume.name()), replica);
   }
 
   private static void volume(FileDraft draft, String group, String name, Size size, String nodes) {
+    group(draft, group, nodes);
+    lv(draft, group, name, size, "the current size, plus DRBD's metadata");
+  }
+
+  private static void group(FileDraft draft, String group, String nodes) {
     draft.layers.add(
         YamlScalars.text(group),
         "its other volumes stay unchanged",
         "type: vg",
         "existing: true",
         nodes);
+  }
+
+  private static void lv(FileDraft draft, String group, String name, Size size, String why) {
     draft.layers.add(
         YamlScalars.text(name),
-        "the current size, plus DRBD's metadata",
+        why,
         "type: lv",
         "over: " + YamlScalars.text(group),
         "size: " + (size.bytes() >> 20) + "M");

@@ -4,19 +4,16 @@ import io.cairn.engine.Context;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
-import io.cairn.engine.fact.DeviceNames;
+import io.cairn.engine.fact.Probe;
 import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
-import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Failover;
-import io.cairn.graph.unit.Extents;
-import io.cairn.graph.unit.Size;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 import java.util.List;
@@ -28,13 +25,12 @@ import java.util.stream.Stream;
  * The layers that the key {@code protect} refers to.
  *
  * @param source the server that has the data
- * @param volume the logical volume on that server
  */
 record ProtectedStack(
     Cluster cluster,
     Layer.Drbd resource,
     NodeName source,
-    Layer.LogicalVolume volume,
+    MetadataPlace place,
     Layer.FileSystem fileSystem) {
   static final String PLAIN =
       "only two nodes, 'failover: manual', and this resource with its volumes, file system and services";
@@ -49,17 +45,17 @@ record ProtectedStack(
 
   private static Optional<ProtectedStack> of(
       Cluster cluster, Layer.Drbd resource, NodeName source) {
-    return cluster.nodesOf(resource).size() == 2
-            && !cluster.adopts()
-            && cluster.below(resource, source) instanceof Below.OnLayer(var lower)
-            && cluster.layer(lower) instanceof Layer.LogicalVolume volume
-            && volume.fixedSize().isPresent()
+    return cluster.nodesOf(resource).size() == 2 && !cluster.adopts()
         ? cluster.above(resource).stream()
             .filter(Layer.FileSystem.class::isInstance)
             .findFirst()
-            .map(
+            .flatMap(
                 upper ->
-                    new ProtectedStack(cluster, resource, source, volume, (Layer.FileSystem) upper))
+                    MetadataPlace.of(resource, source, cluster)
+                        .map(
+                            place ->
+                                new ProtectedStack(
+                                    cluster, resource, source, place, (Layer.FileSystem) upper)))
         : Optional.empty();
   }
 
@@ -74,17 +70,13 @@ record ProtectedStack(
         .orElseThrow();
   }
 
-  LayerName group() {
-    return new LayerName(cluster.below(volume, source).text());
+  /** Empty with external metadata. */
+  Optional<MetadataPlace.Appended> appended() {
+    return place instanceof MetadataPlace.Appended it ? Optional.of(it) : Optional.empty();
   }
 
   DevicePath disk() {
-    return DeviceNames.of(volume, source, cluster).orElseThrow();
-  }
-
-  /** The size of the volume with the metadata. */
-  Size size() {
-    return Extents.holding(volume.fixedSize().orElseThrow()).size();
+    return new DevicePath(Probe.pathBelow(resource, source, cluster));
   }
 
   String mount() {
@@ -126,13 +118,14 @@ record ProtectedStack(
         && cluster.failover() == Failover.MANUAL
         && Stream.of(cluster.backup(), cluster.firewall(), cluster.notifications(), cluster.ups())
             .allMatch(Optional::isEmpty)
-        && cluster.layer(group()).isExisting()
-        && volume.cache().isEmpty()
+        && appended()
+            .map(it -> cluster.layer(it.group()).isExisting() && it.volume().cache().isEmpty())
+            .orElseGet(() -> cluster.bottomUpOn(source).equals(cluster.upFrom(resource)))
         && fileSystem.snapshots().isEmpty()
         && cluster.layers().values().stream()
             .allMatch(
                 layer ->
-                    cluster.downFrom(fileSystem).contains(layer)
+                    cluster.upFrom(layer).contains(fileSystem)
                         || (layer instanceof Layer.Service service
                             && services().contains(service)));
   }

@@ -57,7 +57,8 @@ public final class ProtectionEngine implements HandOver {
   public boolean converts(Layer layer, NodeName node, Context context) {
     ProtectedStack stack = stack(context);
     return node.equals(stack.source())
-        && List.<Layer>of(stack.volume(), stack.resource(), stack.fileSystem()).contains(layer);
+        && (List.<Layer>of(stack.resource(), stack.fileSystem()).contains(layer)
+            || stack.appended().filter(it -> it.volume().equals(layer)).isPresent());
   }
 
   @Override
@@ -83,7 +84,7 @@ public final class ProtectionEngine implements HandOver {
                     .at(Location.of("protect"))
                     .saw(
                         name.text(),
-                        "a DRBD resource on two nodes, with 'source', between an lv of a fixed size and a file system, and no 'adopt'")
+                        "a DRBD resource on two nodes, with 'source', between an lv of a fixed size (with 'metadata': device paths) and a file system, and no 'adopt'")
                     .because(
                         "Only such a resource can take over a mounted file system.",
                         "Let 'cairn protect' write the file. If the data is protected already, remove the key."))

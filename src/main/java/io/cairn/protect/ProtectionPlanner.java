@@ -4,9 +4,12 @@ import io.cairn.engine.Context;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.command.DrbdGuards;
 import io.cairn.engine.drbd.command.DrbdWaits;
+import io.cairn.engine.drbd.command.ExternalMetadata;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.Metadata;
+import io.cairn.engine.drbd.state.MetadataPairing;
+import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.filesystem.DeclaredMount;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
@@ -20,6 +23,7 @@ import io.cairn.engine.step.Subject;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Layer;
+import io.cairn.graph.unit.Size;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,10 +56,12 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
                     step.also(
                         step.subject() instanceof Subject.OfLayer ? Set.of(RECORDED) : Set.of(),
                         Set.of(PREPARED))));
-    steps.add(extend());
+    Optional<Step> extend = stack.appended().map(this::extend);
+    extend.ifPresent(steps::add);
     steps.add(
         switchOver(others)
-            .needs(PREPARED, Condition.grown(stack.volume().name(), stack.source()))
+            .needs(PREPARED)
+            .needs(extend.map(Step::provides).orElse(Set.of(RECORDED)))
             .build());
     stack.services().stream()
         .flatMap(service -> context.start(service, stack.source()).stream())
@@ -71,7 +77,7 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
     }
     boolean isOnPeer = step.node().equals(stack.peer());
     if (!layer.equals(stack.name())) {
-      return isOnPeer || layer.equals(stack.group());
+      return isOnPeer || stack.appended().filter(it -> it.group().equals(layer)).isPresent();
     }
     return provides(step, LayerCondition.SHARED_SECRET)
         || provides(step, LayerCondition.CONFIGURED)
@@ -120,11 +126,11 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
         .build();
   }
 
-  private Step extend() {
+  private Step extend(MetadataPlace.Appended place) {
     return step("extend")
         .says(
             "Extend %s to %s, and give it the cluster's tag"
-                .formatted(stack.disk(), stack.size().exactText()),
+                .formatted(stack.disk(), place.size().exactText()),
             "DRBD's metadata goes behind the file system")
         .guard(isNotSwitched())
         .guard(stack.holdsRecordedData())
@@ -141,15 +147,46 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
               [ "$(blockdev --getsize64 "$disk")" = %2$d ]
               zero_superblock
             fi"""
-                    .formatted(Shell.quote(stack.tag()), stack.size().bytes())))
+                    .formatted(Shell.quote(stack.tag()), place.size().bytes())))
         .check(hasFullSize())
         .needs(RECORDED, PREPARED)
-        .provides(Condition.grown(stack.volume().name(), stack.source()))
+        .provides(Condition.grown(place.volume().name(), stack.source()))
         .build();
   }
 
   private Guard hasFullSize() {
-    return DrbdGuards.hasSize(stack.disk(), Optional.of(stack.size()));
+    return DrbdGuards.hasSize(stack.disk(), Optional.of(fullSize()));
+  }
+
+  private NodeFacts facts() {
+    return context.facts(stack.source()).orElseThrow();
+  }
+
+  private Size fullSize() {
+    return stack
+        .appended()
+        .map(MetadataPlace.Appended::size)
+        .orElseGet(() -> facts().blocks().at(stack.disk()).orElseThrow().size());
+  }
+
+  private String createMetadata() {
+    return switch (stack.place()) {
+      case MetadataPlace.Appended _ ->
+          "zero_superblock\n" + DrbdCommands.renewMetadata(stack.name()).toShell();
+      case MetadataPlace.Separate(var metadata) -> metadata.create().toShell();
+    };
+  }
+
+  /** An interrupted switch may have left its metadata, and the resource attached. */
+  private List<Guard> mayOverwrite(ExternalMetadata metadata) {
+    boolean isUp =
+        stack.view(context).on(stack.source()).flatMap(ResourceView.OnNode::minor).isPresent();
+    List<Guard> guards =
+        new ArrayList<>(isUp ? List.of(metadata.isConfigured()) : metadata.isFree(facts()));
+    guards.add(
+        metadata.is(MetadataPairing.BLANK, MetadataPairing.ORPHANED, MetadataPairing.PAIRED));
+    guards.add(metadata.covers(stack.disk()));
+    return guards;
   }
 
   private Step.Builder switchOver(List<Step> others) {
@@ -160,10 +197,10 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
     String script =
         ProtectedStack.script("switch.sh")
             .withShell("takeDown", ProtectedStack.shell(takeDown))
-            .with("usable", Metadata.left(stack.size()).bytes())
+            .with("usable", Metadata.left(stack.resource(), fullSize()).bytes())
             .with("label", mount.label())
             .with("minor", view.slot().minor())
-            .withShell("createMetadata", DrbdCommands.renewMetadata(stack.name()).toShell())
+            .withShell("createMetadata", createMetadata())
             .withShell("isJustCreated", view.guards().isJustCreated().test().toShell())
             .withShell("isAlone", view.guards().isAlone().test().toShell())
             .withShell("markAlone", DrbdCommands.markAlone(stack.name()).toShell())
@@ -172,11 +209,20 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
                 "units",
                 Shell.join(List.of(Units.mount(stack.mount()), Units.target(stack.name()))))
             .text();
-    return step("switch")
-        .says(
+    Step.Builder step = step("switch");
+    String overwritten = "";
+    if (stack.place() instanceof MetadataPlace.Separate(var metadata)) {
+      mayOverwrite(metadata).forEach(step::guard);
+      overwritten = metadata.device() + " gets the metadata, ";
+    }
+    return step.says(
             "Stop the services, mount %s through DRBD, and start them again"
                 .formatted(stack.mount()),
-            "its fstab line is commented out, and the full sync to " + stack.peer() + " begins")
+            "its fstab line is commented out, "
+                + overwritten
+                + "and the full sync to "
+                + stack.peer()
+                + " begins")
         .effect(Effect.DISRUPTIVE)
         .guard(isNotSwitched())
         .guard(stack.holdsRecordedData())

@@ -7,10 +7,10 @@ import io.cairn.engine.Context;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.lvm.state.Lv;
-import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
 import io.cairn.graph.unit.Size;
 import io.cairn.proposal.MountInspection;
@@ -28,7 +28,8 @@ record ProtectionRules(ProtectedStack stack, Context context) {
     }
     NodeFacts facts = context.facts(stack.source()).orElseThrow();
     List<String> causes = new ArrayList<>(ofFile());
-    causes.addAll(ofSize(facts, stage));
+    causes.addAll(
+        stack.appended().map(place -> ofSize(place, facts, stage)).orElseGet(this::ofPeerSize));
     if (stage != ProtectionStage.SWITCHING) {
       causes.addAll(ofMount(new MountInspection(stack.mount(), facts)));
     }
@@ -48,19 +49,33 @@ record ProtectionRules(ProtectedStack stack, Context context) {
     if (!context.activeOn(stack.resource()).equals(List.of(stack.source()))) {
       causes.add("'prefer' must name the source, " + stack.source());
     }
-    if (!stack.cluster().lowerLayers(stack.resource()).stream()
-        .allMatch(
-            lower ->
-                lower instanceof Layer.LogicalVolume volume
-                    && volume.fixedSize().equals(stack.volume().fixedSize()))) {
+    if (stack.place() instanceof MetadataPlace.Appended place
+        && !stack.cluster().lowerLayers(stack.resource()).stream()
+            .allMatch(
+                lower ->
+                    lower instanceof Layer.LogicalVolume volume
+                        && volume.fixedSize().equals(place.volume().fixedSize()))) {
       causes.add("both nodes need an lv of the same size");
     }
     return causes;
   }
 
-  private List<String> ofSize(NodeFacts facts, ProtectionStage stage) {
-    Optional<Size> now =
-        LvmFacts.of(facts).volume(stack.group(), stack.volume().name().text()).map(Lv::size);
+  private List<String> ofPeerSize() {
+    Optional<Size> data = context.size(new Below.OnDisk(stack.disk()), stack.source());
+    if (data.isEmpty()) {
+      return List.of("the size of " + stack.disk() + " is unknown");
+    }
+    return context
+            .sizeGrown(stack.cluster().below(stack.resource(), stack.peer()), stack.peer())
+            .filter(size -> size.compareTo(data.get()) >= 0)
+            .isPresent()
+        ? List.of()
+        : List.of(stack.peer() + " needs a backing device of at least " + data.get().exactText());
+  }
+
+  private List<String> ofSize(
+      MetadataPlace.Appended place, NodeFacts facts, ProtectionStage stage) {
+    Optional<Size> now = place.in(facts).map(Lv::size);
     Optional<Size> former =
         stage == ProtectionStage.UNTOUCHED
             ? now
@@ -75,15 +90,16 @@ record ProtectionRules(ProtectedStack stack, Context context) {
     }
     long needed =
         Math.max(now.get().bytes(), ProtectionProposal.withMetadata(former.get()).bytes());
-    return stack.size().bytes() >= needed
+    return place.size().bytes() >= needed
         ? List.of()
         : List.of(
             "%s needs 'size: %dM' for its data and DRBD's metadata"
-                .formatted(stack.volume().name(), needed >> 20));
+                .formatted(place.volume().name(), needed >> 20));
   }
 
   private List<String> ofMount(MountInspection seen) {
     List<String> causes = new ArrayList<>(seen.obstacles());
+    stack.appended().flatMap(_ -> seen.extensionObstacle()).ifPresent(causes::add);
     if (context
         .facts(stack.source())
         .flatMap(facts -> facts.mounts().at(stack.mount()))
@@ -93,12 +109,8 @@ record ProtectionRules(ProtectedStack stack, Context context) {
     }
     boolean isDeclared =
         seen.format().equals(stack.fileSystem().format().word())
-            && seen.volume()
-                .filter(
-                    volume ->
-                        volume.group().equals(stack.group().text())
-                            && volume.name().equals(stack.volume().name().text()))
-                .isPresent();
+            && seen.device().isPresent()
+            && seen.device().equals(seen.facts().blocks().at(stack.disk()));
     if (causes.isEmpty() && !isDeclared) {
       causes.add("it is not " + stack.fileSystem().format().word() + " on " + stack.disk());
     }

@@ -3,7 +3,6 @@ package io.cairn.protect;
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
-import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.proposal.MountInspection;
 import io.cairn.shell.Reply;
 import io.cairn.shell.Shell;
@@ -61,12 +60,18 @@ enum ProtectionStage {
 
   private static ProtectionStage of(List<String> markers, ProtectedStack stack, NodeFacts facts) {
     if (!markers.contains("uuid")) {
-      return LvmFacts.of(facts)
-              .volume(stack.group(), stack.volume().name().text())
-              .filter(volume -> !volume.tags().contains(stack.tag()))
-              .isPresent()
-          ? UNTOUCHED
-          : NONE;
+      boolean isForeign =
+          switch (stack.place()) {
+            case MetadataPlace.Appended it ->
+                it.in(facts).filter(volume -> !volume.tags().contains(stack.tag())).isPresent();
+            case MetadataPlace.Separate _ ->
+                facts
+                    .blocks()
+                    .at(stack.disk())
+                    .filter(disk -> !disk.mountPoints().isEmpty())
+                    .isPresent();
+          };
+      return isForeign ? UNTOUCHED : NONE;
     }
     if (markers.contains("undoing")) {
       return UNDOING;

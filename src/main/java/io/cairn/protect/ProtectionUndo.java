@@ -2,8 +2,10 @@ package io.cairn.protect;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.command.DrbdGuards;
+import io.cairn.engine.drbd.command.ExternalMetadata;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.DrbdPaths;
+import io.cairn.engine.drbd.state.MetadataPairing;
 import io.cairn.engine.service.InstalledService;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
@@ -147,6 +149,11 @@ public record ProtectionUndo(Context context) {
             stack.functions(),
             Command.script(
                 ProtectedStack.script("switch-back.sh")
+                    .withShell(
+                        "wipeInternalMetadata",
+                        stack.appended().isPresent()
+                            ? "wipefs --quiet --all --types drbd -- \"$disk\""
+                            : ":")
                     .withShell("removeResource", ProtectedStack.shell(removal(stack.source())))
                     .with("device", context.device(stack.resource(), stack.source()))
                     .with("mountUnit", Units.mount(stack.mount()))
@@ -155,13 +162,16 @@ public record ProtectionUndo(Context context) {
         .runs(
             Command.script(
                 """
-            LVM_SUPPRESS_FD_WARNINGS=1 lvchange --deltag %s -- "$disk"
-            sync --file-system /etc/systemd/system
+            %ssync --file-system /etc/systemd/system
             rm -rf "$record~"
             mv "$record" "$record~"
             rm -r "$record~"
             sync --file-system /var/lib/cairn"""
-                    .formatted(Shell.quote(stack.tag()))));
+                    .formatted(
+                        stack.appended().isPresent()
+                            ? "LVM_SUPPRESS_FD_WARNINGS=1 lvchange --deltag %s -- \"$disk\"\n"
+                                .formatted(Shell.quote(stack.tag()))
+                            : "")));
   }
 
   /** Works on whatever part exists, and stops no service that runs without DRBD. */
@@ -180,6 +190,11 @@ public record ProtectionUndo(Context context) {
                             DrbdPaths.primaryUnit(name),
                             DrbdPaths.upUnit(name))))
                 .with("resource", name)
+                .withShell(
+                    "eraseExternalMetadata",
+                    ExternalMetadata.of(stack().resource(), node, context.cluster())
+                        .map(ProtectionUndo::erase)
+                        .orElse(":"))
                 .with("file", DrbdPaths.resource(name))
                 .with("mountUnit", Units.path(Units.mount(stack().mount())))
                 .withShell(
@@ -200,5 +215,14 @@ public record ProtectionUndo(Context context) {
                 commands.addAll(new InstalledService(service, context.cluster()).release(node)));
     commands.add(Command.exec("sync", "--file-system", "/etc/systemd/system", "/var/lib"));
     return commands;
+  }
+
+  /** Metadata that stayed would not know of the writes without DRBD. */
+  private static String erase(ExternalMetadata metadata) {
+    return "if (%s) > /dev/null; then %s; fi\nrm -f %s"
+        .formatted(
+            metadata.is(MetadataPairing.PAIRED, MetadataPairing.ORPHANED).test().toShell(),
+            metadata.erase().toShell(),
+            DrbdPaths.pairing(metadata.resource()));
   }
 }

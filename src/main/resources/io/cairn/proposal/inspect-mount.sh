@@ -26,6 +26,10 @@ inspect_mounts() {
 }
 
 inspect_fstab() {
+  ## the types of /home and /srv (systemd-gpt-auto-generator(8))
+  case $(lsblk --nodeps --noheadings --output PARTTYPE "$device") in 933ac7e1-* | 3b8f8425-*)
+    obstacle "systemd may mount a partition of this type without /etc/fstab; change the type to 'Linux filesystem'" ;;
+  esac
   findmnt --fstab --evaluate --raw --noheadings --output SOURCE,TARGET,OPTIONS | while read -r from target options; do
     if [ "$(readlink -f "$from")" = "$device" ] && [ "${target%/}" = "$mount" ]; then echo "fstab $options"
     elif [ "$(readlink -f "$from")" = "$device" ]; then obstacle "/etc/fstab also mounts it at $target"

@@ -56,7 +56,11 @@ refuse_other_users() {
 # Also false while the file system is mounted in another mount namespace.
 is_closed() {
   for _ in 1 2 3 4 5; do
-    [ "$(dmsetup info --columns --noheadings --options open "$disk" | tr -d ' ')" != 0 ] || return 0
+    case $(readlink -f "$disk") in
+      /dev/dm-*) [ "$(dmsetup info --columns --noheadings --options open "$disk" | tr -d ' ')" != 0 ] || return 0 ;;
+      # O_EXCL fails on a block device that is mounted or held (open(2)); perl-base is an essential package
+      *) ! perl -MFcntl -e 'sysopen(F, shift, O_RDONLY | O_EXCL) or exit 1' "$disk" || return 0 ;;
+    esac
     sleep 1
   done
   return 1

@@ -5,6 +5,7 @@ for unit in @units@; do
 done
 if [ -e @file@ ]; then
   drbdadm down @resource@
+  @eraseExternalMetadata@
   ## drbdmeta would look for metadata at this last known size (drbdmeta.c, v08_check_for_resize)
   rm -f "/var/lib/drbd/drbd-minor-$(drbdadm sh-minor @resource@).lkbd"
 fi

@@ -11,7 +11,7 @@ replace "$record/undoing" true
 @removeResource@
 if is_retired; then
   is_closed || refuse "$disk is still open"
-  wipefs --quiet --all --types drbd -- "$disk"
+  @wipeInternalMetadata@
   relabel "$(cat "$record/label")"
   chattr -i -- "$mount"
   rm -f "$record/switching"

@@ -19,7 +19,6 @@ chattr +i -- "$mount"
 relabel @label@
 
 progress 'creating the metadata'
-zero_superblock
 @createMetadata@
 # Promoted before it can connect: new metadata makes a sync target for any peer with data,
 # and a generation of its own never does (drbd_receiver.c, drbd_uuid_compare).

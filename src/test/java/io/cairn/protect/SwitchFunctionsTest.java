@@ -6,6 +6,7 @@ import io.cairn.proposal.MountInspection;
 import io.cairn.provider.lab.local.LocalCommand;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -106,5 +107,17 @@ class SwitchFunctionsTest {
                     + probe))
         .containsOnlyOnce("obstacle ")
         .contains(obstacle);
+  }
+
+  @Test
+  void findsAMountOfADeviceThatIsNoVolume() {
+    String script =
+        """
+    disk=$(losetup --find --show image)
+    trap 'losetup --detach "$disk"' EXIT
+    sleep() { :; }
+    is_closed; mount "$disk" data; is_closed || echo open; umount data""";
+
+    assertThat(run("ext4", script)).isEqualTo("open");
   }
 }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
     name = "protect",
     description = {
       "Turns a running server into a pair.",
-      "Surveys a file system on a logical volume, the services that use it, and a second server, and writes a cluster file."
+      "Surveys a file system, the services that use it, and a second server, and writes a cluster file."
           + " 'cairn apply' then puts the file system under DRBD in place, with one stop of the services."
     },
     footer = {
@@ -39,6 +39,13 @@ public final class ProtectCommand implements Callable<Integer> {
       description = "the name of the cluster; with --lab, that of the lab")
   private @Nullable String name;
 
+  @Option(
+      names = "--metadata",
+      paramLabel = "DEVICE",
+      description =
+          "a blank device of the first server for DRBD's metadata, if the data's cannot grow")
+  private @Nullable String metadata;
+
   @Option(names = "--undo", description = "mount the file system without DRBD again, with one stop")
   private boolean undo;
 
@@ -47,7 +54,7 @@ public final class ProtectCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (undo ? !hosts.isEmpty() || name != null : hosts.size() != 2 || dryRun) {
+    if (undo ? !hosts.isEmpty() || name != null || metadata != null : hosts.size() != 2 || dryRun) {
       throw new UserException(
           "expected 'cairn protect HOST:/MOUNT HOST', or 'cairn protect --undo [--dry-run]'.");
     }
@@ -55,7 +62,11 @@ public final class ProtectCommand implements Callable<Integer> {
     if (undo) {
       return ExitCode.of(protection.undo(dryRun));
     }
-    protection.describe(hosts.getFirst(), hosts.getLast(), Optional.ofNullable(name));
+    protection.describe(
+        hosts.getFirst(),
+        hosts.getLast(),
+        Optional.ofNullable(name),
+        Optional.ofNullable(metadata));
     System.out.println(
         "Wrote "
             + cluster.file
