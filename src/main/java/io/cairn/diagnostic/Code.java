@@ -10,6 +10,7 @@ public enum Code implements MessageCode {
   ADDRESS_ROUTE_FAILS("ADDRESS-03", "A route command fails"),
   ADDRESS_ROUTED_ELSEWHERE("ADDRESS-04", "Clients are not sent to the node with the floating IP"),
   ADDRESS_ROUTE_FILE("ADDRESS-05", "A file of the route commands cannot be written"),
+  ADDRESS_ROUTE_MISSING("ADDRESS-06", "The node lacks the route commands"),
 
   ADOPT_NOT_CHECKED("ADOPT-01", "Part of the cluster could not be checked"),
   ADOPT_FILES_DIFFER("ADOPT-02", "Configuration differs between nodes"),

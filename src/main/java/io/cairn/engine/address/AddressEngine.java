@@ -237,6 +237,11 @@ public final class AddressEngine implements Activatable, Alerting, Monitored {
   }
 
   @Override
+  public Optional<Finding> startObstacle(Layer layer, NodeName node, Context context) {
+    return context.facts(node).flatMap(facts -> new RoutePlanner(address(layer), node, facts, context).startObstacle());
+  }
+
+  @Override
   public List<Step> stop(Layer layer, NodeName node, Context context) {
     return List.of(new AddressPlanner(address(layer), node, context).stop());
   }

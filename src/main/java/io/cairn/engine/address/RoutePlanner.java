@@ -1,5 +1,6 @@
 package io.cairn.engine.address;
 
+import java.util.Optional;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
@@ -182,5 +183,11 @@ record RoutePlanner(Layer.Address layer, NodeName node, NodeFacts facts, Context
                     .because(
                         "The route commands would run without that file.",
                         "Write its path in full, and provide the file that 'from' names."));
+  }
+
+  Optional<Finding> startObstacle() {
+    return layer.route().filter(route -> !isInstalled(route)).map(_ -> Finding.error(Code.ADDRESS_ROUTE_MISSING)
+        .at(Location.on(node, layer.name())).saw("the route commands are not as declared", "")
+        .because("The clients would still be sent to the previous node.", "Install them:\n  cairn apply"));
   }
 }

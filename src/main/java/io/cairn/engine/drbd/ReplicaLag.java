@@ -60,7 +60,7 @@ record ReplicaLag(Layer.Drbd resource) {
                         .at(at)
                         .saw(lag.words(), wanted)
                         .because(
-                            "The loss of this site would lose more writes than 'max-lag' allows.",
+                            "The loss of this site would lose any writes of that time.",
                             "Check the link between the sites, its bandwidth, and 'rate'.")
                     : Finding.warning(Code.DRBD_LAG_UNKNOWN)
                         .at(at)

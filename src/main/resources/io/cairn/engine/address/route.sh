@@ -36,21 +36,24 @@ is_held() {
   [ -n "$(ip -oneline address show to "$CAIRN_ADDRESS")" ]
 }
 
-claim() {
-  pause=5
-  until attempt check "$check" || { is_held && attempt run "$run" && attempt check "$check"; }; do
-    report failed "$reason"
-    back_off
-  done
-  report routed
-}
+claim() { is_held && attempt run "$run" && attempt check "$check"; }
 
 report pending
-claim
-# A request of the previous node may still be under way.
-sleep "$limit"
-claim
-
+pause=5
+until attempt check "$check" || claim; do
+  report failed "$reason"
+  back_off
+done
+report routed
+# A request of the previous node may still be under way. A check without an answer ends this right to claim:
+# the node may be cut off, and another may take over meanwhile.
+for _ in 1 2 3 4 5 6; do
+  sleep $(((limit + 5) / 6))
+  if attempt check "$check"; then report routed; continue; fi
+  [ "$status" = 1 ] || { [ "$state" = elsewhere ] || report unknown "$reason"; break; }
+  report elsewhere
+  ! claim || report routed
+done
 # From here on the route is only watched. Whoever has changed it, an operator or a node that has taken over
 # from this one, must not be overruled.
 while :; do

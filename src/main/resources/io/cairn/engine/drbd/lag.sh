@@ -25,8 +25,8 @@ replica_lag() (
   esac
   ## The bitmap has no times. A peer that is disconnected, Behind or a sync target is never UpToDate (drbd_state.c,
   ## sanitize_state), and each change is logged. Before the disk was attached, the pair's other node may have had the resource.
-  last=$(journalctl --dmesg --no-pager --quiet --output=short-unix \
-    --grep="(drbd$minor|drbd $resource): .*(pdsk\\( (UpToDate -> |\\w+ -> UpToDate)|disk\\( Diskless -> Attaching)" | tail -n 1)
+  last=$(timeout 3 journalctl --dmesg --no-pager --quiet --output=short-unix \
+    --grep="(drbd$minor|drbd $resource): .*(pdsk\\( (UpToDate -> |\\w+ -> UpToDate)|disk\\( Diskless -> Attaching)" --reverse | head -n 1)
   seconds=-
   case $last in [0-9]*'pdsk( UpToDate -> '*) seconds=$(($(date +%s) - ${last%%.*})) ;; esac
   case $seconds in -*) seconds=- ;; esac

@@ -69,14 +69,19 @@ final class RouteTest {
   @Test
   void retriesWithGrowingPauses() throws IOException {
     assertThat(loop("7 7 7 7 7 7 7 0", 7, "held").replace("put 10.1.0.5, failed ", ""))
-        .isEqualTo("5, 10, 20, 40, 80, 120, 120, routed 180");
+        .isEqualTo("5, 10, 20, 40, 80, 120, 120, routed 30");
   }
 
   @Test
   void correctsALateRequestButNoLaterChange() throws IOException {
-    assertThat(loop("0 1 0 7 1 7 0", 0, "held"))
+    assertThat(loop("0 1 0 0 0 0 0 0 7 1 7 0", 0, "held"))
         .isEqualTo(
-            "routed 180, put 10.1.0.5, routed 300, unknown 5, elsewhere 10, elsewhere 20, routed 300");
+            "routed 30, put 10.1.0.5, " + "routed 30, ".repeat(5) + "routed 300, unknown 5, elsewhere 10, elsewhere 20, routed 300");
+  }
+
+  @Test
+  void claimsNothingAfterItWasCutOff() throws IOException {
+    assertThat(loop("0 7 1", 0, "held")).isEqualTo("routed 30, unknown 5, elsewhere 10");
   }
 
   @Test

@@ -49,7 +49,7 @@ final class ReplicaLagTest {
     FakePrograms node =
         new FakePrograms(root)
             .with("date", "echo 1000")
-            .with("journalctl", "grep -P \"${5#--grep=}\" " + root + "/log");
+            .with("journalctl", "grep -P \"${5#--grep=}\" " + root + "/log | tac");
     node.write("log", log);
     node.write("r0.res", "    device /dev/drbd1 minor 1;\n");
     node.write("r0/in_flight_summary", flight);
