@@ -1,5 +1,6 @@
 package io.cairn.drill;
 
+import io.cairn.graph.node.Tunnel;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Application;
@@ -294,14 +295,15 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
 
   List<String> replicationAddresses() {
     return others().stream()
-        .flatMap(other -> cluster.node(other).address().stream())
+        .flatMap(other -> Stream.concat(cluster.node(other).address().stream(), cluster.tunnelEnds(other, node).map(Tunnel.End::address)).distinct())
         .map(IpAddress::toString)
         .toList();
   }
 
   List<String> lan() {
     return others().stream()
-        .flatMap(other -> cluster.node(other).ssh().address().stream())
+        // a cut of an endpoint would also be one of replication
+        .flatMap(other -> cluster.node(other).ssh().address().stream().filter(address -> cluster.tunnelEnds(other, node).noneMatch(end -> end.endpoint().equals(address))))
         .map(IpAddress::toString)
         .filter(address -> !replicationAddresses().contains(address))
         .distinct()

@@ -1,5 +1,6 @@
 package io.cairn.graph;
 
+import io.cairn.graph.node.Tunnel;
 import io.cairn.graph.name.ClusterName;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
@@ -207,6 +208,11 @@ public final class Cluster {
     return networks.values().stream()
         .filter(network -> network.tunnel().isPresent() && network.isOn(node))
         .toList();
+  }
+
+  /** The node's ends of the tunnels that it shares with that peer. */
+  public Stream<Tunnel.End> tunnelEnds(NodeName node, NodeName peer) {
+    return tunnelsOn(peer).stream().flatMap(network -> network.tunnel().flatMap(tunnel -> tunnel.end(node)).stream());
   }
 
   public SequencedMap<LayerName, Layer> layers() {

@@ -1,5 +1,6 @@
 package io.cairn.operate;
 
+import io.cairn.engine.drbd.state.ReplicationLink;
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.LastContact;
@@ -255,11 +256,14 @@ public final class ManualFailover {
       String whose = dead.size() == 1 ? "it" : other.text();
       grounds.add(
           whose + " does not answer over SSH: " + context.observed().unreachable().get(other));
-      SignsOfLife signs = SignsOfLife.of(site, context.cluster().node(other), to);
+      SignsOfLife signs = SignsOfLife.of(site, context.cluster(), other, to);
       grounds.addAll(signs.silent());
       boolean said = word.dead().contains(other);
       if (!signs.alive().isEmpty() && !said) {
         return new Feasibility.NoProof(other, signs.alive());
+      }
+      if (!said && takeovers.stream().anyMatch(each -> new ReplicationLink(context.cluster(), each.resource()).isRoutedBetween(other, to))) {
+        return new Feasibility.NoProof(other, List.of("a broken link between the sites would be just as silent"));
       }
       if (said) {
         grounds.add("you say that " + whose + " is dead");

@@ -1,5 +1,7 @@
 package io.cairn.operate;
 
+import io.cairn.graph.Cluster;
+import io.cairn.graph.node.Tunnel;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.node.Node;
@@ -17,9 +19,10 @@ import java.util.stream.Stream;
  */
 record SignsOfLife(List<String> silent, List<String> alive) {
   /** Pings all addresses at once, because each silent one takes four seconds. */
-  static SignsOfLife of(ClusterConnection site, Node other, NodeName survivor) {
+  static SignsOfLife of(ClusterConnection site, Cluster cluster, NodeName node, NodeName survivor) {
+    Node other = cluster.node(node);
     List<String> addresses =
-        Stream.concat(other.ssh().address().stream(), other.address().stream())
+        Stream.of(other.ssh().address().stream(), other.address().stream(), cluster.tunnelEnds(node, survivor).map(Tunnel.End::address)).flatMap(each -> each)
             .map(IpAddress::toString)
             .distinct()
             .sorted()

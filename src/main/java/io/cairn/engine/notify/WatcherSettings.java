@@ -1,5 +1,6 @@
 package io.cairn.engine.notify;
 
+import io.cairn.graph.node.Tunnel;
 import io.cairn.engine.Alerting;
 import io.cairn.engine.Engines;
 import io.cairn.engine.LayerEngine;
@@ -135,7 +136,7 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
   private Stream<String> addresses(Node peer) {
     return Stream.concat(
         Stream.of(peer.ssh().host()).filter(this::isOneNode),
-        peer.address().stream().map(Object::toString));
+        Stream.concat(peer.address().stream(), cluster.tunnelEnds(peer.name(), node).map(Tunnel.End::address)).distinct().map(Object::toString));
   }
 
   /** False for a gateway or a tunnel that forwards SSH ports. */

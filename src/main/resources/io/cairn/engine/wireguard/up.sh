@@ -21,17 +21,8 @@ ip route replace unreachable "$subnet" metric 65535 proto kernel
 ip netns exec "$space" true 2> /dev/null || { ip netns delete "$space" 2> /dev/null || true; ip netns add "$space"; }
 ip -netns "$space" link show dev cairn-wg > /dev/null 2>&1 || ip link add name cairn-wg netns "$space" type wireguard
 
-key=$(cat "$home/key")
-{
-  printf '[Interface]\nPrivateKey = %s\nListenPort = %s\n' "$key" @port@
-  echo "$peers" | while read -r node inside _ endpoint; do
-    [ -f "$home/peers/$node" ] || continue
-    printf '[Peer]\nPublicKey = %s\nAllowedIPs = %s/32\nEndpoint = %s\nPersistentKeepalive = 25\n' \
-      "$(cat "$home/peers/$node")" "$inside" "$endpoint"
-  done
-} | ip netns exec "$space" wg syncconf cairn-wg /dev/stdin
 ip -netns "$space" address replace "$address" dev cairn-wg
-ip -netns "$space" link set dev cairn-wg mtu @outerMtu@ up
+ip -netns "$space" link set dev cairn-wg mtu @outerMtu@
 
 ip link show dev "$device" > /dev/null 2>&1 ||
   ip -netns "$space" link add name "$device" address "$mac" netns $$ type vxlan id 1 dstport 4789 dev cairn-wg nolearning
@@ -43,3 +34,15 @@ echo "$peers" | while read -r node inside theirs _; do
 done
 ip address replace "$address" dev "$device"
 ip link set dev "$device" mtu @mtu@ up
+
+# Last: without the key or the port, DRBD still needs the interface for its floating IP.
+key=$(cat "$home/key")
+{
+  printf '[Interface]\nPrivateKey = %s\nListenPort = %s\n' "$key" @port@
+  echo "$peers" | while read -r node inside _ endpoint; do
+    [ -f "$home/peers/$node" ] || continue
+    printf '[Peer]\nPublicKey = %s\nAllowedIPs = %s/32\nEndpoint = %s\nPersistentKeepalive = 25\n' \
+      "$(cat "$home/peers/$node")" "$inside" "$endpoint"
+  done
+} | ip netns exec "$space" wg syncconf cairn-wg /dev/stdin
+ip -netns "$space" link set dev cairn-wg up

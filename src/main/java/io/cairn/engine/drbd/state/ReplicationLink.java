@@ -64,6 +64,12 @@ public record ReplicationLink(Cluster cluster, Layer.Drbd resource) {
             .isPresent();
   }
 
+  /** Whether only routers connect those two nodes. */
+  public boolean isRoutedBetween(NodeName one, NodeName other) {
+    return (isRouted() || isEncrypted()) && cluster.networks().values().stream()
+        .noneMatch(network -> network.tunnel().isEmpty() && network.isOn(one) && network.isOn(other));
+  }
+
   /** Whether the link is a WireGuard network. */
   public boolean isEncrypted() {
     return network().flatMap(Network::tunnel).isPresent();
