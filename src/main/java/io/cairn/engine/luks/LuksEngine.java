@@ -1,5 +1,7 @@
 package io.cairn.engine.luks;
 
+import io.cairn.engine.Alerting;
+import java.time.Duration;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Activatable;
 import io.cairn.engine.BlockConsumer;
@@ -26,7 +28,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The engine for encrypted block devices. */
-public final class LuksEngine implements Activatable, BlockProvider, BlockConsumer {
+public final class LuksEngine implements Activatable, Alerting, BlockProvider, BlockConsumer {
   @Override
   public String name() {
     return "luks";
@@ -197,5 +199,14 @@ public final class LuksEngine implements Activatable, BlockProvider, BlockConsum
                             .map(view -> new LuksRules(view).finding().stream())
                             .orElseGet(() -> Stream.of(LuksRules.unknown(layer, node))))
                 .toList());
+  }
+
+  @Override
+  public List<Alerting.Alert> alerts(NodeName node, Cluster cluster) {
+    return Luks.among(cluster.bottomUpOn(node)).stream().map(layer -> new Alerting.Alert(layer.name(), "warning",
+      new Alerting.Notice("key-unavailable", node + " cannot unseal the key of " + layer.name()),
+      new Alerting.Notice("key-available", node + " can unseal the key of " + layer.name()),
+      "at=/run/cairn/luks/%s; [ -s $at.key ] && [ ! -e $at.typed ] && [ ! -e $at.refused ] || echo 'Check the TPM or the Tang server.'".formatted(layer.name()),
+      Duration.ofMinutes(5))).toList();
   }
 }

@@ -132,6 +132,11 @@ record LuksFacts(Map<String, String> values) {
     return says("typed", "yes");
   }
 
+  /** Whether the last trial to unseal the key has failed. */
+  boolean isRefused() {
+    return says("refused", "yes");
+  }
+
   boolean hasTpm() {
     return says("tpm", "yes");
   }

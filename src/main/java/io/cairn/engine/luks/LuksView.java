@@ -75,6 +75,9 @@ record LuksView(Luks layer, NodeName node, LuksFacts facts, Context context) {
     if (facts.isTyped()) {
       return Optional.of("the node was unlocked with the recovery passphrase");
     }
+    if (facts.isRefused()) {
+      return Optional.of("the last trial to unseal the key has failed");
+    }
     return keyServer()
         .filter(server -> facts.isSealedBy(method()) && server.lacks(facts.tangKey()))
         .map(server -> "Tang on " + server.node() + " has other keys now");

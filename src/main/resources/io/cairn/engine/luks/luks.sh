@@ -8,6 +8,8 @@ verb=$1 layer=$2 device=$3
 shift 3
 @state@
 unit=cairn-luks-$layer.service
+trial=cairn-unseal-$layer
+former=/var/lib/cairn/luks/$layer.size
 
 # Clevis passes keys through temporary files, which must not reach a disk.
 (umask 022 && mkdir -p /run/cairn /var/lib/cairn)
@@ -29,7 +31,7 @@ receive() { # ID
 # Sets the key of a node that has none from standard input.
 first_key() {
   [ ! -e "$sealed" ] || fail "$sealed exists"
-  cat > "$TMPDIR/first"
+  tr -d '\n' > "$TMPDIR/first"
   grep -q -x -E '([0-9a-f]{8}-){7}[0-9a-f]{8}' "$TMPDIR/first" || fail 'the key is incomplete'
   mv -f "$TMPDIR/first" "$key"
 }
@@ -46,7 +48,7 @@ decrypt() { # FILE
 
 unseal() {
   decrypt "$sealed" > "$TMPDIR/unsealed" && [ "$(id_of "$TMPDIR/unsealed")" = "$(sealed_line 1)" ] &&
-    mv -f "$TMPDIR/unsealed" "$key" && rm -f "$typed"
+    mv -f "$TMPDIR/unsealed" "$key" && rm -f "$typed" "$refused"
 }
 
 # The file is replaced only by one that has been unsealed once, and has the same key.
@@ -66,7 +68,14 @@ seal() { # METHOD [URL]
   sync "$sealed.new"
   mv -f "$sealed.new" "$sealed"
   sync --file-system "$sealed"
-  rm -f "$typed"
+  rm -f "$typed" "$refused"
+}
+
+# A cleared TPM, or a Tang server without its keys, would otherwise show only at the next boot.
+try() { unseal || : > "$refused"; }
+watch() {
+  systemctl --quiet is-active -- "$trial.timer" ||
+    systemd-run --quiet --collect --unit="$trial.service" --on-active=10min --on-unit-active=10min /bin/sh "$0" try "$layer" -
 }
 
 is_ours() { [ -s "$key" ] && [ "$(content)" = "luks $(id_of "$key")" ]; }
@@ -112,6 +121,7 @@ format() {
   for at in 0 $((size - 1048576)); do copy if=/dev/zero of="/dev/mapper/new_$mapping" count=1048576 seek="$at"; done
   udevadm settle --timeout=30 || true
   drop_scratch
+  record_size
   finish
 }
 
@@ -133,7 +143,17 @@ open() {
   # after a torn write, cryptsetup falls back to the second header, which may still say 'unfinished'
   cryptsetup luksDump "$device" | grep -q '^Subsystem:[[:space:]]*cairn$' || finish
   cryptsetup open --type luks2 --key-file "$key" "$device" "$mapping" || maps_device
+  keep_size
   udevadm settle --timeout=30 || true
+}
+
+record_size() { echo $(($(blockdev --getsize64 "$device") - @headerBytes@)) > "$former"; sync --file-system "$former"; }
+has_drbd() { blkid --probe --no-part-details --match-types drbd --output export "$@" -- "/dev/mapper/$mapping" | grep -q -x TYPE=drbd; }
+
+# A disk that was enlarged without an apply still has DRBD's metadata at its former end.
+keep_size() {
+  [ -s "$former" ] && read -r size < "$former" && [ "$size" -lt "$(blockdev --getsize64 "/dev/mapper/$mapping")" ] || return 0
+  has_drbd || ! has_drbd --size "$size" || cryptsetup resize --key-file "$key" --size $((size / 512)) "$mapping"
 }
 
 # Pacemaker's agent ends the users of a busy file system only after this; the kernel then removes the mapping.
@@ -142,7 +162,7 @@ close() {
   ! is_mapped || cryptsetup close "$mapping" || cryptsetup close --deferred "$mapping"
 }
 
-grow() { cryptsetup resize --key-file "$key" "$mapping"; }
+grow() { record_size; cryptsetup resize --key-file "$key" "$mapping"; }
 
 # The signature goes last, so that an interrupted run is recognized.
 erase() {
@@ -153,7 +173,10 @@ erase() {
   copy if=/dev/zero of="$device" count=4096
 }
 
-forget() { rm -f "$key" "$typed" "$sealed.new" "$sealed"; }
+forget() {
+  systemctl stop -- "$trial.timer" "$trial.service" 2> /dev/null || true
+  rm -f "$key" "$typed" "$refused" "$former" "$sealed.new" "$sealed"
+}
 
 dependents() {
   # names with a backslash come quoted, as in "srv-my\\x2ddata.mount"
@@ -167,7 +190,7 @@ resume() {
   target=$(systemctl show --property=PartOf --value -- "$unit")
   if [ -n "$target" ]; then
     # Pacemaker retries by itself
-    [ -e @pacemakerMarker@ ] || ! systemctl --quiet is-active -- "$target" || systemctl start --no-block -- "$target"
+    [ -e @pacemakerMarker@ ] || is_mapped || ! systemctl --quiet is-active -- "$target" || systemctl start --no-block -- "$target"
     return
   fi
   is_ours && systemctl start -- "$unit" || return 1
@@ -179,7 +202,9 @@ resume() {
 # Runs from the boot until the key has been unsealed, even if somebody has typed it meanwhile.
 await() {
   until { [ -s "$key" ] && [ ! -e "$typed" ]; } || unseal; do sleep 10; done
-  while systemctl --quiet is-failed -- "$unit" && ! resume; do sleep 10; done
+  watch || true
+  # also if the mapping is open: a mount may have given up waiting for it
+  until resume; do sleep 10; done
 }
 
 # Takes the recovery passphrase from standard input. A reinstalled node has no units yet.
@@ -195,7 +220,7 @@ unlock() { # ID
 }
 
 case $verb in
-  await | close | content | erase | first_key | forget | format | generate | grow | holds | is_ours | open | seal | unlock | unseal | write_header)
+  await | close | content | erase | first_key | forget | format | generate | grow | holds | is_ours | open | seal | try | unlock | unseal | watch | write_header)
     "$verb" "$@" ;;
   *) echo "unknown command: $verb" >&2; exit 64 ;;
 esac

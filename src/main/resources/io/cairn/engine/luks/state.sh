@@ -5,6 +5,7 @@ mapping=luks_$layer
 sealed=/var/lib/cairn/luks/$layer.sealed
 key=/run/cairn/luks/$layer.key
 typed=/run/cairn/luks/$layer.typed
+refused=/run/cairn/luks/$layer.refused
 
 sealed_line() { [ ! -e "$sealed" ] || sed -n "$1p" "$sealed"; }
 # A key has 256 random bits, so its digest helps nobody to guess it.
@@ -44,6 +45,7 @@ report() {
   [ ! -e "$sealed" ] || printf 'sealed %s\nmethod %s\ntang-key %s\n' "$(sealed_line 1)" "$(sealed_line 2)" "$(sealed_line 3)"
   [ ! -s "$key" ] || echo "key $(id_of "$key")"
   [ ! -e "$typed" ] || echo 'typed yes'
+  [ ! -e "$refused" ] || echo 'refused yes'
   [ ! -e /dev/tpmrm0 ] || echo 'tpm yes'
   if ! is_mapped; then echo 'mapping none'; elif maps_device; then echo 'mapping open'; else echo 'mapping elsewhere'; fi
 }

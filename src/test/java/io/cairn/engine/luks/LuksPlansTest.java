@@ -1,5 +1,6 @@
 package io.cairn.engine.luks;
 
+import io.cairn.diagnostic.Code;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.app.session.AllEngines;
@@ -113,6 +114,15 @@ class LuksPlansTest {
                 new NodeName("n1"),
                 context.cluster()))
         .endsWith("Requires=cairn-luks-crypt.service\nAfter=cairn-luks-crypt.service\n");
+  }
+
+  @Test
+  void twoBlankDisksDoNotBecomeAnEmptyResource() throws IOException {
+    String swapped = NEW + ";sealed a;method tpm;key a";
+    context(BELOW, swapped, swapped);
+    Path facts = folder.resolve("facts/n1.txt");
+    Files.writeString(facts, Files.readString(facts).replaceFirst("(?m)^= drbd:.*r0\n", "$0| text /var/lib/cairn/holder/r0 alone\n"));
+    assertThat(Planner.plan(PlanCasesTest.context(folder)).findings()).extracting(Finding::code).contains("DRBD-28");
   }
 
   @Test

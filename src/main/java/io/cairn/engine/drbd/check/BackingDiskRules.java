@@ -1,5 +1,7 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.engine.Activity;
+import io.cairn.graph.Luks;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
@@ -50,7 +52,7 @@ record BackingDiskRules(ResourceView view, Context context) {
     boolean isBlank =
         view.isWhole()
             && view.seen().stream()
-                .allMatch(on -> on.isNew() && on.known().disk().kernelPath().isPresent());
+                .allMatch(on -> on.isNew() && (on.known().disk().kernelPath().isPresent() || isOverLuks(on)));
     return view.seen().stream()
         .filter(on -> on.known().mark().isPresent() || !on.known().roles().isEmpty())
         .findFirst()
@@ -70,6 +72,14 @@ record BackingDiskRules(ResourceView view, Context context) {
                             + " --destroy "
                             + view.name()
                             + "\n  cairn apply"));
+  }
+
+  /** Then a blank disk has no backing device yet. */
+  private boolean isOverLuks(ResourceView.OnNode on) {
+    return context.cluster().below(view.declared(), on.node()) instanceof Below.OnLayer(var lower)
+        && context.cluster().layer(lower) instanceof Luks luks
+        && context.engines().of(luks).states(context).stream()
+            .anyMatch(state -> state.layer().equals(lower) && state.node().equals(on.node()) && state.activity().equals(Activity.ABSENT));
   }
 
   private DevicePath disk(ResourceView.OnNode on) {
