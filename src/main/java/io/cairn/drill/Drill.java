@@ -1,6 +1,5 @@
 package io.cairn.drill;
 
-import io.cairn.graph.node.Tunnel;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Application;
@@ -10,6 +9,7 @@ import io.cairn.graph.Luks;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.node.Fence;
+import io.cairn.graph.node.Tunnel;
 import io.cairn.graph.policy.Failover;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +72,8 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
               .or(
                   () ->
                       unless(
-                          floatingIps().stream().anyMatch(ip -> ip.sites().networkOn(node).isPresent()),
+                          floatingIps().stream()
+                              .anyMatch(ip -> ip.sites().networkOn(node).isPresent()),
                           "its floating IP is on no NIC"))
               .or(() -> unless(!lan().isEmpty(), "replication uses the same NIC: that is 'links'"));
       case FREEZE, BROKEN ->
@@ -295,7 +296,12 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
 
   List<String> replicationAddresses() {
     return others().stream()
-        .flatMap(other -> Stream.concat(cluster.node(other).address().stream(), cluster.tunnelEnds(other, node).map(Tunnel.End::address)).distinct())
+        .flatMap(
+            other ->
+                Stream.concat(
+                        cluster.node(other).address().stream(),
+                        cluster.tunnelEnds(other, node).map(Tunnel.End::address))
+                    .distinct())
         .map(IpAddress::toString)
         .toList();
   }
@@ -303,7 +309,14 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
   List<String> lan() {
     return others().stream()
         // a cut of an endpoint would also be one of replication
-        .flatMap(other -> cluster.node(other).ssh().address().stream().filter(address -> cluster.tunnelEnds(other, node).noneMatch(end -> end.endpoint().equals(address))))
+        .flatMap(
+            other ->
+                cluster.node(other).ssh().address().stream()
+                    .filter(
+                        address ->
+                            cluster
+                                .tunnelEnds(other, node)
+                                .noneMatch(end -> end.endpoint().equals(address))))
         .map(IpAddress::toString)
         .filter(address -> !replicationAddresses().contains(address))
         .distinct()
@@ -332,7 +345,8 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
             .filter(
                 each ->
                     floatingIps().stream()
-                        .allMatch(ip -> ip.sites().addressOn(each).equals(ip.sites().addressOn(node))))
+                        .allMatch(
+                            ip -> ip.sites().addressOn(each).equals(ip.sites().addressOn(node))))
             .findFirst()
             .orElse(failure == Failure.STANDBY ? node : others().getFirst());
     List<NodeName> servers = Stream.concat(Stream.of(node), others().stream()).toList();

@@ -1,6 +1,5 @@
 package io.cairn.graph;
 
-import io.cairn.graph.node.Tunnel;
 import io.cairn.graph.name.ClusterName;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
@@ -11,6 +10,7 @@ import io.cairn.graph.node.LabHints;
 import io.cairn.graph.node.Network;
 import io.cairn.graph.node.Node;
 import io.cairn.graph.node.Provider;
+import io.cairn.graph.node.Tunnel;
 import io.cairn.graph.policy.Backup;
 import io.cairn.graph.policy.Failover;
 import io.cairn.graph.policy.FailoverPolicy;
@@ -212,7 +212,8 @@ public final class Cluster {
 
   /** The node's ends of the tunnels that it shares with that peer. */
   public Stream<Tunnel.End> tunnelEnds(NodeName node, NodeName peer) {
-    return tunnelsOn(peer).stream().flatMap(network -> network.tunnel().flatMap(tunnel -> tunnel.end(node)).stream());
+    return tunnelsOn(peer).stream()
+        .flatMap(network -> network.tunnel().flatMap(tunnel -> tunnel.end(node)).stream());
   }
 
   public SequencedMap<LayerName, Layer> layers() {

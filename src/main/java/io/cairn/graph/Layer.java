@@ -15,12 +15,8 @@ import io.cairn.graph.storage.VolumeSize;
 import io.cairn.graph.unit.Plural;
 import io.cairn.graph.unit.Size;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**

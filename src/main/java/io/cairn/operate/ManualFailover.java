@@ -1,10 +1,10 @@
 package io.cairn.operate;
 
-import io.cairn.engine.drbd.state.ReplicationLink;
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.LastContact;
 import io.cairn.engine.drbd.state.ReplicaHistory;
+import io.cairn.engine.drbd.state.ReplicationLink;
 import io.cairn.engine.pacemaker.ManualTakeover;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DrbdGroup;
@@ -262,8 +262,14 @@ public final class ManualFailover {
       if (!signs.alive().isEmpty() && !said) {
         return new Feasibility.NoProof(other, signs.alive());
       }
-      if (!said && takeovers.stream().anyMatch(each -> new ReplicationLink(context.cluster(), each.resource()).isRoutedBetween(other, to))) {
-        return new Feasibility.NoProof(other, List.of("a broken link between the sites would be just as silent"));
+      if (!said
+          && takeovers.stream()
+              .anyMatch(
+                  each ->
+                      new ReplicationLink(context.cluster(), each.resource())
+                          .isRoutedBetween(other, to))) {
+        return new Feasibility.NoProof(
+            other, List.of("a broken link between the sites would be just as silent"));
       }
       if (said) {
         grounds.add("you say that " + whose + " is dead");

@@ -161,7 +161,8 @@ public final class NodeReplacement {
     List<LayerName> found = new ArrayList<>();
     for (LayerEngine engine : context.engines().implementing(LayerEngine.class).toList()) {
       for (LayerState state : engine.states(context)) {
-        boolean works = state.health() == Health.OK || state.health() == Health.DEGRADED || state.isInUse();
+        boolean works =
+            state.health() == Health.OK || state.health() == Health.DEGRADED || state.isInUse();
         if (state.node().equals(node)
             && works
             && tops.contains(state.layer())

@@ -1,10 +1,10 @@
 package io.cairn.operate;
 
 import io.cairn.graph.Cluster;
-import io.cairn.graph.node.Tunnel;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.node.Node;
+import io.cairn.graph.node.Tunnel;
 import io.cairn.shell.Reply;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -22,7 +22,11 @@ record SignsOfLife(List<String> silent, List<String> alive) {
   static SignsOfLife of(ClusterConnection site, Cluster cluster, NodeName node, NodeName survivor) {
     Node other = cluster.node(node);
     List<String> addresses =
-        Stream.of(other.ssh().address().stream(), other.address().stream(), cluster.tunnelEnds(node, survivor).map(Tunnel.End::address)).flatMap(each -> each)
+        Stream.of(
+                other.ssh().address().stream(),
+                other.address().stream(),
+                cluster.tunnelEnds(node, survivor).map(Tunnel.End::address))
+            .flatMap(each -> each)
             .map(IpAddress::toString)
             .distinct()
             .sorted()

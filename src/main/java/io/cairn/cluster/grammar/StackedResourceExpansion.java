@@ -118,7 +118,11 @@ public final class StackedResourceExpansion {
   }
 
   private static Layer.Drbd upper(
-      Layer.Drbd declared, Cluster plain, LayerName lower, IpAddress address, Optional<Duration> maxLag) {
+      Layer.Drbd declared,
+      Cluster plain,
+      LayerName lower,
+      IpAddress address,
+      Optional<Duration> maxLag) {
     List<NodeName> nodes = plain.nodesOf(declared);
     NodeName far = nodes.getLast();
     Map<NodeName, Below.Local> over = new LinkedHashMap<>();

@@ -67,7 +67,11 @@ public final class AddressEngine implements Activatable, Alerting, Monitored {
   public Optional<HealthCheck> healthCheck(Layer layer, NodeName node, Cluster cluster) {
     Layer.Address address = address(layer);
     if (!(cluster.mobility(layer) instanceof Mobility.MovesWith)
-        || address.sites().networkOn(node).filter(name -> !cluster.network(name).isOn(node)).isPresent()) {
+        || address
+            .sites()
+            .networkOn(node)
+            .filter(name -> !cluster.network(name).isOn(node))
+            .isPresent()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -238,7 +242,9 @@ public final class AddressEngine implements Activatable, Alerting, Monitored {
 
   @Override
   public Optional<Finding> startObstacle(Layer layer, NodeName node, Context context) {
-    return context.facts(node).flatMap(facts -> new RoutePlanner(address(layer), node, facts, context).startObstacle());
+    return context
+        .facts(node)
+        .flatMap(facts -> new RoutePlanner(address(layer), node, facts, context).startObstacle());
   }
 
   @Override

@@ -21,7 +21,9 @@ record AddressGuide(Layer.Address layer) implements LayerGuide {
 
   @Override
   public List<Use> looking() {
-    return layer.sites().addresses()
+    return layer
+        .sites()
+        .addresses()
         .map(
             each ->
                 new Use(

@@ -185,7 +185,9 @@ record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
             .isPresent();
     return Step.layer(layer.name(), "forget", node)
         .says(
-            "Remove floating IP " + layer.sites().addressOn(node).address() + ", and remove its unit",
+            "Remove floating IP "
+                + layer.sites().addressOn(node).address()
+                + ", and remove its unit",
             "it is to be destroyed")
         .mark(PlanSymbol.DESTROY)
         .effect(Effect.DISRUPTIVE)

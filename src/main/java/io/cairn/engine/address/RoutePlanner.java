@@ -1,6 +1,5 @@
 package io.cairn.engine.address;
 
-import java.util.Optional;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
@@ -26,6 +25,7 @@ import io.cairn.graph.ServiceFile;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The planner for a floating IP's {@code route} and its files on one node. */
@@ -186,8 +186,16 @@ record RoutePlanner(Layer.Address layer, NodeName node, NodeFacts facts, Context
   }
 
   Optional<Finding> startObstacle() {
-    return layer.route().filter(route -> !isInstalled(route)).map(_ -> Finding.error(Code.ADDRESS_ROUTE_MISSING)
-        .at(Location.on(node, layer.name())).saw("the route commands are not as declared", "")
-        .because("The clients would still be sent to the previous node.", "Install them:\n  cairn apply"));
+    return layer
+        .route()
+        .filter(route -> !isInstalled(route))
+        .map(
+            _ ->
+                Finding.error(Code.ADDRESS_ROUTE_MISSING)
+                    .at(Location.on(node, layer.name()))
+                    .saw("the route commands are not as declared", "")
+                    .because(
+                        "The clients would still be sent to the previous node.",
+                        "Install them:\n  cairn apply"));
   }
 }

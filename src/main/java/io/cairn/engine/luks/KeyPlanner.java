@@ -90,7 +90,8 @@ record KeyPlanner(List<LuksView> views) {
         view.step("seal")
             .says("Store the key for unlocking by " + view.method(), why)
             .mark(view.facts().isSealed() ? PlanSymbol.CHANGE : PlanSymbol.CREATE)
-            .runs(view.script().run("seal", view.method().split(" ", 2)), view.script().run("watch"))
+            .runs(
+                view.script().run("seal", view.method().split(" ", 2)), view.script().run("watch"))
             .needs(
                 prepared(view),
                 hasKey(view),

@@ -1,9 +1,8 @@
 package io.cairn.engine.luks;
 
-import io.cairn.engine.Alerting;
-import java.time.Duration;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Activatable;
+import io.cairn.engine.Alerting;
 import io.cairn.engine.BlockConsumer;
 import io.cairn.engine.BlockProvider;
 import io.cairn.engine.Context;
@@ -22,6 +21,7 @@ import io.cairn.graph.Luks;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -203,10 +203,19 @@ public final class LuksEngine implements Activatable, Alerting, BlockProvider, B
 
   @Override
   public List<Alerting.Alert> alerts(NodeName node, Cluster cluster) {
-    return Luks.among(cluster.bottomUpOn(node)).stream().map(layer -> new Alerting.Alert(layer.name(), "warning",
-      new Alerting.Notice("key-unavailable", node + " cannot unseal the key of " + layer.name()),
-      new Alerting.Notice("key-available", node + " can unseal the key of " + layer.name()),
-      "at=/run/cairn/luks/%s; [ -s $at.key ] && [ ! -e $at.typed ] && [ ! -e $at.refused ] || echo 'Check the TPM or the Tang server.'".formatted(layer.name()),
-      Duration.ofMinutes(5))).toList();
+    return Luks.among(cluster.bottomUpOn(node)).stream()
+        .map(
+            layer ->
+                new Alerting.Alert(
+                    layer.name(),
+                    "warning",
+                    new Alerting.Notice(
+                        "key-unavailable", node + " cannot unseal the key of " + layer.name()),
+                    new Alerting.Notice(
+                        "key-available", node + " can unseal the key of " + layer.name()),
+                    "at=/run/cairn/luks/%s; [ -s $at.key ] && [ ! -e $at.typed ] && [ ! -e $at.refused ] || echo 'Check the TPM or the Tang server.'"
+                        .formatted(layer.name()),
+                    Duration.ofMinutes(5)))
+        .toList();
   }
 }

@@ -71,15 +71,19 @@ record LuksRemoval(LuksView view) {
 
   private boolean isOutOfReach() {
     LuksFacts.Header header = view.facts().header();
-    return !view.moves() && (header == LuksFacts.Header.ABSENT || header == LuksFacts.Header.UNREADABLE);
+    return !view.moves()
+        && (header == LuksFacts.Header.ABSENT || header == LuksFacts.Header.UNREADABLE);
   }
 
   private Step remove() {
     Luks layer = view.layer();
     String key = LuksUnits.key(layer);
     return view.step("remove")
-        .says("Remove the key and the units of " + layer.name(),
- isOutOfReach() ? "the device cannot be read, so its header is NOT erased: the recovery passphrase still opens it" : "selected for destruction")
+        .says(
+            "Remove the key and the units of " + layer.name(),
+            isOutOfReach()
+                ? "the device cannot be read, so its header is NOT erased: the recovery passphrase still opens it"
+                : "selected for destruction")
         .mark(PlanSymbol.DESTROY)
         .runs(
             Command.script(

@@ -161,6 +161,7 @@ record LuksRules(LuksView view) {
                     .saw(why, "a key that the node can unseal")
                     .because(
                         "After a reboot the node would wait for the recovery passphrase.",
-                        "Before any reboot:\n  cairn apply\nIf another problem stops that, on the node:\n  " + view.script().run("seal", view.method().split(" ", 2)).toShell()));
+                        "Before any reboot:\n  cairn apply\nIf another problem stops that, on the node:\n  "
+                            + view.script().run("seal", view.method().split(" ", 2)).toShell()));
   }
 }

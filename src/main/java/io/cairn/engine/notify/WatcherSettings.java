@@ -1,6 +1,5 @@
 package io.cairn.engine.notify;
 
-import io.cairn.graph.node.Tunnel;
 import io.cairn.engine.Alerting;
 import io.cairn.engine.Engines;
 import io.cairn.engine.LayerEngine;
@@ -17,6 +16,7 @@ import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.node.Node;
+import io.cairn.graph.node.Tunnel;
 import io.cairn.graph.policy.Failover;
 import io.cairn.graph.policy.Notify;
 import io.cairn.shell.Script;
@@ -136,7 +136,11 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
   private Stream<String> addresses(Node peer) {
     return Stream.concat(
         Stream.of(peer.ssh().host()).filter(this::isOneNode),
-        Stream.concat(peer.address().stream(), cluster.tunnelEnds(peer.name(), node).map(Tunnel.End::address)).distinct().map(Object::toString));
+        Stream.concat(
+                peer.address().stream(),
+                cluster.tunnelEnds(peer.name(), node).map(Tunnel.End::address))
+            .distinct()
+            .map(Object::toString));
   }
 
   /** False for a gateway or a tunnel that forwards SSH ports. */

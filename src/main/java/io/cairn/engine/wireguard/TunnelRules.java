@@ -84,7 +84,8 @@ record TunnelRules(TunnelConfig config, Context context) {
             "Nothing is replicated to that node over the tunnel. It reconnects automatically.",
             "Check that the node is up, and that UDP reaches its endpoint. A replaced node needs 'cairn apply'. For the last handshakes, on the node:\n  ip netns exec "
                 + config.paths().namespace()
-                + " wg show\nAfter a change by hand:\n  systemctl restart " + config.paths().unit());
+                + " wg show\nAfter a change by hand:\n  systemctl restart "
+                + config.paths().unit());
   }
 
   private Finding taken() {

@@ -144,7 +144,9 @@ public sealed interface Fault {
     boolean serves(Layer layer, Cluster cluster) {
       return switch (layer) {
         case Layer.Address address ->
-            address.sites().networkOn(node)
+            address
+                .sites()
+                .networkOn(node)
                 .map(this::carries)
                 .orElseGet(
                     () -> cluster.node(node).ssh().address().filter(this::carries).isPresent());

@@ -76,7 +76,9 @@ final class RouteTest {
   void correctsALateRequestButNoLaterChange() throws IOException {
     assertThat(loop("0 1 0 0 0 0 0 0 7 1 7 0", 0, "held"))
         .isEqualTo(
-            "routed 30, put 10.1.0.5, " + "routed 30, ".repeat(5) + "routed 300, unknown 5, elsewhere 10, elsewhere 20, routed 300");
+            "routed 30, put 10.1.0.5, "
+                + "routed 30, ".repeat(5)
+                + "routed 300, unknown 5, elsewhere 10, elsewhere 20, routed 300");
   }
 
   @Test

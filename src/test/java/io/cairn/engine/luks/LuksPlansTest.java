@@ -1,6 +1,5 @@
 package io.cairn.engine.luks;
 
-import io.cairn.diagnostic.Code;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.app.session.AllEngines;
@@ -121,8 +120,13 @@ class LuksPlansTest {
     String swapped = NEW + ";sealed a;method tpm;key a";
     context(BELOW, swapped, swapped);
     Path facts = folder.resolve("facts/n1.txt");
-    Files.writeString(facts, Files.readString(facts).replaceFirst("(?m)^= drbd:.*r0\n", "$0| text /var/lib/cairn/holder/r0 alone\n"));
-    assertThat(Planner.plan(PlanCasesTest.context(folder)).findings()).extracting(Finding::code).contains("DRBD-28");
+    Files.writeString(
+        facts,
+        Files.readString(facts)
+            .replaceFirst("(?m)^= drbd:.*r0\n", "$0| text /var/lib/cairn/holder/r0 alone\n"));
+    assertThat(Planner.plan(PlanCasesTest.context(folder)).findings())
+        .extracting(Finding::code)
+        .contains("DRBD-28");
   }
 
   @Test

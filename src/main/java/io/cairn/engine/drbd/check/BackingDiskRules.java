@@ -1,10 +1,9 @@
 package io.cairn.engine.drbd.check;
 
-import io.cairn.engine.Activity;
-import io.cairn.graph.Luks;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
+import io.cairn.engine.Activity;
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.plan.ReplicaRebuild;
 import io.cairn.engine.drbd.plan.ResourceView;
@@ -14,6 +13,7 @@ import io.cairn.engine.drbd.state.Metadata;
 import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.step.BlankDevice;
 import io.cairn.graph.Below;
+import io.cairn.graph.Luks;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.unit.Size;
 import java.util.ArrayList;
@@ -52,7 +52,10 @@ record BackingDiskRules(ResourceView view, Context context) {
     boolean isBlank =
         view.isWhole()
             && view.seen().stream()
-                .allMatch(on -> on.isNew() && (on.known().disk().kernelPath().isPresent() || isOverLuks(on)));
+                .allMatch(
+                    on ->
+                        on.isNew()
+                            && (on.known().disk().kernelPath().isPresent() || isOverLuks(on)));
     return view.seen().stream()
         .filter(on -> on.known().mark().isPresent() || !on.known().roles().isEmpty())
         .findFirst()
@@ -79,7 +82,11 @@ record BackingDiskRules(ResourceView view, Context context) {
     return context.cluster().below(view.declared(), on.node()) instanceof Below.OnLayer(var lower)
         && context.cluster().layer(lower) instanceof Luks luks
         && context.engines().of(luks).states(context).stream()
-            .anyMatch(state -> state.layer().equals(lower) && state.node().equals(on.node()) && state.activity().equals(Activity.ABSENT));
+            .anyMatch(
+                state ->
+                    state.layer().equals(lower)
+                        && state.node().equals(on.node())
+                        && state.activity().equals(Activity.ABSENT));
   }
 
   private DevicePath disk(ResourceView.OnNode on) {

@@ -66,8 +66,10 @@ public record ReplicationLink(Cluster cluster, Layer.Drbd resource) {
 
   /** Whether only routers connect those two nodes. */
   public boolean isRoutedBetween(NodeName one, NodeName other) {
-    return (isRouted() || isEncrypted()) && cluster.networks().values().stream()
-        .noneMatch(network -> network.tunnel().isEmpty() && network.isOn(one) && network.isOn(other));
+    return (isRouted() || isEncrypted())
+        && cluster.networks().values().stream()
+            .noneMatch(
+                network -> network.tunnel().isEmpty() && network.isOn(one) && network.isOn(other));
   }
 
   /** Whether the link is a WireGuard network. */
