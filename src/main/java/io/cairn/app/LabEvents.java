@@ -2,6 +2,7 @@ package io.cairn.app;
 
 import io.cairn.app.port.UserException;
 import io.cairn.drill.SequenceEvent;
+import io.cairn.engine.drbd.command.ExternalMetadata;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.graph.Below;
@@ -29,7 +30,7 @@ record LabEvents(
   private static final String ATTACH =
       """
   for _ in $(seq 30); do
-    case $(drbdadm dstate "$resource") in Diskless/* | Failed/* | Unconfigured) drbdadm adjust "$resource" || sleep 2 ;; *) break ;; esac
+    case $(drbdadm dstate "$resource") in Diskless/* | Failed/* | Unconfigured) is_paired && drbdadm adjust "$resource" || sleep 2 ;; *) break ;; esac
   done""";
 
   /**
@@ -44,6 +45,14 @@ record LabEvents(
 
   private static final String FREE =
       "rm -f /cairn-drill-fill /etc/tmpfiles.d/cairn-drill.conf; " + PacemakerOperations.SAVE_CIB;
+
+  private String attach(NodeName node) {
+    String check =
+        ExternalMetadata.of(resource, node, site.cluster())
+            .map(it -> it.check().toShell())
+            .orElse("true");
+    return "resource=%s\nis_paired() { %s; }\n%s".formatted(resource.name(), check, ATTACH);
+  }
 
   void cause(SequenceEvent event) {
     NodeName node = event.node();
@@ -76,7 +85,7 @@ record LabEvents(
       }
       case REPAIR_DISK -> {
         disk(node, DiskHealth.WORKING);
-        site.tell(node, "resource=" + name + "\n" + ATTACH, "");
+        site.tell(node, attach(node), "");
       }
       case STOP_DRBD ->
           site.tell(

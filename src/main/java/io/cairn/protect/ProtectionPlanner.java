@@ -184,7 +184,11 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
     List<Guard> guards =
         new ArrayList<>(isUp ? List.of(metadata.isConfigured()) : metadata.isFree(facts()));
     guards.add(
-        metadata.is(MetadataPairing.BLANK, MetadataPairing.ORPHANED, MetadataPairing.PAIRED));
+        metadata.is(
+            MetadataPairing.BLANK,
+            MetadataPairing.ORPHANED,
+            MetadataPairing.BYPASSED,
+            MetadataPairing.PAIRED));
     guards.add(metadata.covers(stack.disk()));
     return guards;
   }

@@ -1,6 +1,7 @@
 package io.cairn.protect;
 
 import io.cairn.engine.Context;
+import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.proposal.MountInspection;
@@ -54,11 +55,12 @@ enum ProtectionStage {
                 facts
                     .reply(PROBE)
                     .filter(Reply::ok)
-                    .map(reply -> of(reply.out().lines().toList(), stack, facts)))
+                    .map(reply -> of(reply.out().lines().toList(), stack, facts, context)))
         .orElse(NONE);
   }
 
-  private static ProtectionStage of(List<String> markers, ProtectedStack stack, NodeFacts facts) {
+  private static ProtectionStage of(
+      List<String> markers, ProtectedStack stack, NodeFacts facts, Context context) {
     if (!markers.contains("uuid")) {
       boolean isForeign =
           switch (stack.place()) {
@@ -68,7 +70,10 @@ enum ProtectionStage {
                 facts
                     .blocks()
                     .at(stack.disk())
-                    .filter(disk -> !disk.mountPoints().isEmpty())
+                    .filter(
+                        disk ->
+                            !disk.mountPoints().isEmpty()
+                                || (disk.signature().isPresent() && isUnreplicated(stack, context)))
                     .isPresent();
           };
       return isForeign ? UNTOUCHED : NONE;
@@ -80,6 +85,13 @@ enum ProtectionStage {
       return markers.contains("protected") ? PROTECTED : SWITCHED;
     }
     return markers.contains("retired") || markers.contains("switching") ? SWITCHING : BEGUN;
+  }
+
+  /** A reinstalled source has no resource file either, but its peer has the data. */
+  private static boolean isUnreplicated(ProtectedStack stack, Context context) {
+    ResourceView view = stack.view(context);
+    return view.file(stack.source()).isEmpty()
+        && view.on(stack.peer()).filter(on -> !on.isNew()).isEmpty();
   }
 
   /** Whether the engines cannot plan the server's layers on their own. */

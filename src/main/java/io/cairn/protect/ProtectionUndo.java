@@ -90,6 +90,9 @@ public record ProtectionUndo(Context context) {
   public String result() {
     return "%s is a plain file system on %s again. Any copy in %s on %s is no longer updated; remove it with lvremove."
             .formatted(stack().mount(), stack().source(), peerDisk(), stack().peer())
+        + ExternalMetadata.of(stack().resource(), stack().peer(), context.cluster())
+            .map(it -> " Its metadata volume, " + it.device() + ", can be removed too.")
+            .orElse("")
         + (isPeerReachable()
             ? ""
             : " That server did not answer, and may still have the resource's configuration.");
@@ -221,7 +224,10 @@ public record ProtectionUndo(Context context) {
   private static String erase(ExternalMetadata metadata) {
     return "if (%s) > /dev/null; then %s; fi\nrm -f %s"
         .formatted(
-            metadata.is(MetadataPairing.PAIRED, MetadataPairing.ORPHANED).test().toShell(),
+            metadata
+                .is(MetadataPairing.PAIRED, MetadataPairing.ORPHANED, MetadataPairing.BYPASSED)
+                .test()
+                .toShell(),
             metadata.erase().toShell(),
             DrbdPaths.pairing(metadata.resource()));
   }

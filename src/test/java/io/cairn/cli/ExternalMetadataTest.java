@@ -2,6 +2,7 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.cluster.ClusterFile;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
 import io.cairn.engine.step.Condition;
@@ -74,7 +75,10 @@ class ExternalMetadataTest {
         .allMatch(
             step -> step.needs().contains(Condition.ready(new LayerName("spare1"), step.node())));
     assertThat(PlanText.withCommands(result, context.cluster(), PlanCasesTest.SCREEN))
-        .contains("drbd-metadata.sh up r0", "meta-disk /dev/disk/by-partlabel/spare1;")
+        .contains(
+            "drbd-metadata.sh up r0",
+            "drbd-metadata.sh down r0",
+            "meta-disk /dev/disk/by-partlabel/spare1;")
         .doesNotContain("drbd.sh up r0");
     assertThat(StatusText.of(Status.of(context), PlanCasesTest.SCREEN)).contains("spare1");
   }
@@ -93,6 +97,7 @@ class ExternalMetadataTest {
     "blank, signature btrfs 1, DRBD-96",
     "absent, signature btrfs 1, DRBD-96",
     "orphaned, signature btrfs 1, DRBD-96",
+    "bypassed, signature btrfs 1, DRBD-96",
     "foreign, zero 1 1, DRBD-94"
   })
   void overwritesNoData(String state, String content, String code) throws IOException {
@@ -108,6 +113,28 @@ class ExternalMetadataTest {
                 file.equals("cluster.yaml") == isInFile ? external(text, "blank") : text);
 
     assertThat(errors(Planner.plan(context))).containsExactly("DRBD-93");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "vault, /dev/disk/by-id/b, ''",
+    "/dev/disk/by-id/b, vault, ''",
+    "/dev/disk/by-id/b, small, 'vg0: { type: vg, over: vault }, small: { type: lv, over: vg0, size: 4M }'"
+  })
+  void refusesLuksBelowEitherDevice(String over, String metadata, String more) {
+    String file =
+        """
+        cluster: c
+        nodes:
+          a: { ssh: root@10.1.0.5, address: 10.0.254.1 }
+          b: { ssh: root@10.1.0.6, address: 10.0.254.2 }
+        networks: { replication: { subnet: 10.0.254.0/24, interface: eth1 } }
+        layers: { vault: { type: luks, over: /dev/disk/by-id/a, unlock: tpm }, r0: { type: drbd, over: %s, metadata: %s }, %s }
+        """
+            .formatted(over, metadata, more);
+
+    assertThat(ClusterFile.parse("cluster.yaml", file).toString())
+        .contains(metadata.equals("vault") ? "METADATA_DEVICE" : "luks below the resource");
   }
 
   @Test
@@ -132,6 +159,7 @@ class ExternalMetadataTest {
     Context context = new Context(seen.cluster(), seen.observed(), seen.engines(), named);
 
     assertThat(((Destroy.Feasibility.Possible) Destroy.plan(context, named, named)).plan().steps())
+        .anyMatch(step -> step.toString().contains("owns, r0"))
         .map(Step::intent)
         .containsSubsequence(
             "Destroy the replica on /dev/disk/by-partlabel/disk1",

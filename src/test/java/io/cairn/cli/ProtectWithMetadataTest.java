@@ -82,6 +82,27 @@ class ProtectWithMetadataTest {
   }
 
   @Test
+  void takesAnUnmountedFileSystemForTheOnlyCopy() throws IOException {
+    Context context =
+        context(
+            text ->
+                text.replace("[\"/srv/data\"]", "[]")
+                    .replaceAll("\\{\"target\": \"/srv/data\"[^}]*}", "")
+                    .replace("| source /dev/vdb1", "| obstacle it is not a mount point"));
+
+    assertThat(Planner.plan(context).findings())
+        .filteredOn(it -> it.severity() == Finding.Severity.ERROR)
+        .map(Finding::code)
+        .containsExactly("PROTECT-02");
+  }
+
+  @Test
+  void namesBothVolumesThatAnUndoLeaves() throws IOException {
+    assertThat(new ProtectionUndo(context(text -> text)).result())
+        .containsPattern("r0-+disk.*r0-+meta");
+  }
+
+  @Test
   void neverWritesToTheEndOfTheData() throws IOException {
     Context context = context(text -> text);
     Planner.Result result = Planner.plan(context);

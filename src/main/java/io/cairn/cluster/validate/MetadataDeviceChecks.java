@@ -8,6 +8,7 @@ import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.SourceSpan;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.diagnostic.ProblemCode;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -59,9 +60,25 @@ record MetadataDeviceChecks(Draft draft, DraftStack stack, Problems problems) {
             .anyMatch(upper -> Draft.type(draft.layer(upper)).offers() == ProvidedKind.REPLICA)) {
       unsupported(value, "a third replica");
     }
+    // a wiped disk decrypts to noise, so it would pass for a replica
+    if (isOverLuks(name)
+        || Draft.words(value).stream().map(Value.Word::text).anyMatch(this::isOverLuks)) {
+      unsupported(value, "luks below the resource");
+    }
     if (layer.word("resync-snapshot").filter(word -> FieldValues.isTrue(word.text())).isPresent()) {
       unsupported(value, "'resync-snapshot'");
     }
+  }
+
+  private boolean isOverLuks(String layer) {
+    Set<String> encrypted = new HashSet<>();
+    for (String name : stack.bottomUp()) {
+      if (encrypted.contains(name)
+          || Draft.type(draft.layer(name)).offers() == ProvidedKind.ENCRYPTED) {
+        encrypted.addAll(stack.above(name));
+      }
+    }
+    return encrypted.contains(layer);
   }
 
   /** True also for an unknown name, which is reported elsewhere. */

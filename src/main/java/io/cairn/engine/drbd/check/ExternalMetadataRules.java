@@ -82,12 +82,16 @@ record ExternalMetadataRules(ResourceView view, Context context) {
     return Finding.error(Code.DRBD_METADATA_UNPAIRED)
         .at(place(on, external))
         .saw(
-            "data on %s, and a metadata device that is %s"
-                .formatted(disk(on), on.known().pairing().orElseThrow().word()),
+            on.known().pairing().equals(Optional.of(MetadataPairing.BYPASSED))
+                ? disk(on) + " was mounted read-write without DRBD, and needs a full resync"
+                : "data on %s, and a metadata device that is %s"
+                    .formatted(disk(on), on.known().pairing().orElseThrow().word()),
             "the two devices that were used together, or a blank backing disk")
         .because(
             "The data may be stale, foreign, or the only copy. It is neither attached nor overwritten.",
-            "Bring the former device back, or see " + Manual.METADATA_DEVICE + ".");
+            "If a device was replaced, bring the former one back. Otherwise see "
+                + Manual.METADATA_DEVICE
+                + ".");
   }
 
   private Optional<String> obstacle(ResourceView.OnNode on, ExternalMetadata external) {
@@ -98,6 +102,8 @@ record ExternalMetadataRules(ResourceView view, Context context) {
                 switch (state) {
                   // DRBD_METADATA_UNREADABLE reports an I/O error
                   case PAIRED, UNREADABLE -> Optional.empty();
+                  case BYPASSED ->
+                      Optional.of("metadata that lacks the writes of a mount without DRBD");
                   case FOREIGN -> Optional.of("data that is not this resource's metadata");
                   case ABSENT, BLANK, ORPHANED ->
                       isAttached(on)
@@ -140,7 +146,7 @@ record ExternalMetadataRules(ResourceView view, Context context) {
       return Optional.empty();
     }
     Size size = planned.get();
-    // drbdmeta.c, is_valid_md, compares the recorded size with that of the device
+    // The superblock records the device's size (drbd_main.c, md_size_sect). A change is untested.
     Optional<String> wanted =
         size.compareTo(needed.get()) < 0 || size.compareTo(TOO_LARGE) >= 0
             ? Optional.of("at least " + needed.get() + ", and less than " + TOO_LARGE)
@@ -157,7 +163,7 @@ record ExternalMetadataRules(ResourceView view, Context context) {
                 .at(place(on, external))
                 .saw(size.toString(), text)
                 .because(
-                    "The metadata must cover the whole backing disk, and is invalid once its device is resized.",
+                    "The metadata must cover the whole backing disk, and Cairn does not resize its device.",
                     "Change the sizes in the file, or replace the device: "
                         + Manual.METADATA_DEVICE
                         + "."));

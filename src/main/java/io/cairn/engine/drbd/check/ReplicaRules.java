@@ -88,9 +88,11 @@ public record ReplicaRules(ResourceView view, Context context) {
 
   /** drbdadm alone would attach any disk with external metadata. */
   private String attach() {
-    return view.declared().metadata().isPresent()
-        ? DrbdCommands.adjust(view.declared()).toShell()
-        : "drbdadm attach " + view.name();
+    // not last: 'cairn explain' would show this text for all resources
+    if (view.declared().metadata().isEmpty()) {
+      return "drbdadm attach " + view.name();
+    }
+    return DrbdCommands.adjust(view.declared()).toShell();
   }
 
   /** A diskless primary has written to this replica, and now has a blank disk. */

@@ -90,15 +90,14 @@ public final class DrbdUnits {
         [Service]
         Type=oneshot
         RemainAfterExit=yes
-        ExecStart=/bin/sh %4$s up %1$s
-        ExecReload=/bin/sh %4$s up %1$s
+        ExecStart=/bin/sh %2$s up %1$s
+        ExecReload=/bin/sh %2$s up %1$s
         ExecStop=/bin/sh %2$s down %1$s
         """
                 .formatted(
                     resource.name(),
-                    DrbdPaths.SCRIPT,
-                    Units.afterGroups(resource, node, cluster),
-                    DrbdPaths.upScript(resource))
+                    DrbdPaths.upScript(resource),
+                    Units.afterGroups(resource, node, cluster))
             + AGAIN
             + INSTALL);
   }

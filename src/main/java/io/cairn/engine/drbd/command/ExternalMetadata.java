@@ -69,6 +69,16 @@ public record ExternalMetadata(LayerName resource, Below.Backing backing, Device
     return run("check");
   }
 
+  /** Fails unless the node has recorded the two devices together, whatever the disk holds. */
+  public Command owns() {
+    return run("owns");
+  }
+
+  /** Blanks the backing disk, and writes new metadata. */
+  public Command discard() {
+    return run("discard");
+  }
+
   private Command run(String verb) {
     return Command.exec("sh", DrbdPaths.METADATA_SCRIPT, verb, resource.text());
   }

@@ -134,9 +134,7 @@ public final class DrbdRemoval {
         .guard(view.guards().isBackedBy(disk))
         .runs(
             view.declared().metadata().isPresent()
-                ? ExternalMetadata.of(view.declared(), node, context.cluster())
-                    .orElseThrow()
-                    .check()
+                ? ExternalMetadata.of(view.declared(), node, context.cluster()).orElseThrow().owns()
                 : Command.exec("drbdadm", "--", "--force", "wipe-md", view.name() + "/0"),
             Command.exec("wipefs", "--all", disk.text()),
             BlankDevice.zero(disk))

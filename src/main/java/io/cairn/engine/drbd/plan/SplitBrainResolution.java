@@ -83,7 +83,7 @@ public record SplitBrainResolution(
         .runs(
             DrbdCommands.down(view.name()),
             ExternalMetadata.of(view.declared(), node, context.cluster())
-                .map(ExternalMetadata::create)
+                .map(ExternalMetadata::discard)
                 .orElseGet(() -> DrbdCommands.renewMetadata(view.name())),
             DrbdCommands.adjust(view.declared()))
         .check(view.guards().isUp())

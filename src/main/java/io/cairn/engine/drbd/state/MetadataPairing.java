@@ -15,6 +15,8 @@ public enum MetadataPairing {
    * This resource's metadata, beside another disk, a blank one or none. It counts as no metadata.
    */
   ORPHANED,
+  /** The backing disk was found mounted without DRBD. It counts as no metadata. */
+  BYPASSED,
   /** The metadata of the backing disk. */
   PAIRED;
 
@@ -28,6 +30,6 @@ public enum MetadataPairing {
 
   /** Whether the device holds something that was written for this resource. */
   public boolean isOwn() {
-    return this == ORPHANED || this == PAIRED;
+    return this == ORPHANED || this == BYPASSED || this == PAIRED;
   }
 }

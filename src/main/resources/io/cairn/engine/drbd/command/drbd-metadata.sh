@@ -1,5 +1,5 @@
 ## The script for resources with external metadata. It is installed only on their nodes.
-# sh drbd-metadata.sh state|check|up|create|erase|pair RESOURCE
+# sh drbd-metadata.sh state|check|owns|up|down|note|watch|create|discard|erase|pair RESOURCE
 # DRBD believes external metadata, whichever disk is attached with it (User's Guide 8.4, "External meta data").
 set -eu
 export LC_ALL=C
@@ -20,30 +20,71 @@ record() {
   sync --file-system "$pairing"
 }
 
+mark() { [ -e "$pairing.$1" ] || { mkdir -p "${pairing%/*}"; touch "$pairing.$1"; sync --file-system "${pairing%/*}"; }; }
+unmark() { [ ! -e "$pairing.$1" ] || { rm -f "$pairing.$1"; sync "${pairing%/*}"; }; }
+
 state() { metadata_state; }
-pair() { record "$(pair_line)"; }
+
+# Tells a replica that begins with zeros, such as an unformatted one, from one that was wiped.
+note() { if begins_with_zeros "$disk"; then mark blank; else unmark blank; fi; }
+
+# The marker must go with the first data, which may come from a resync, mkfs on the peer, or a guest.
+watch() {
+  while [ -e "$pairing.blank" ] && is_attached; do
+    if begins_with_zeros "$disk"; then sleep 10; else unmark blank; fi
+  done
+}
+
+pair() { note; record "$(pair_line)"; unmark bypassed; }
+
+# Compares only the record, whatever the disk holds.
+owns() {
+  { is_recorded_disk && grep -q "^$(field 40 8) " "$pairing"; } || refuse "$meta is not recorded as the metadata of $disk"
+}
+
+# DRBD's bitmap lacks such writes, so only a full resync makes the replicas equal again.
+note_mount() {
+  if findmnt --noheadings --output FS-OPTIONS --source "$disk" | grep -q ^rw && is_recorded_disk; then mark bypassed; fi
+}
 
 check() {
+  note_mount
   found=$(metadata_state)
   [ "$found" = paired ] || refuse "not attaching $disk: the metadata device $meta is $found; see 'cairn status'"
-  [ -s "$pairing" ] || pair
+  if [ -s "$pairing" ]; then note; else pair; fi
 }
 
 # The unit retries if a device takes longer.
 up() {
+  note_mount
   tries=0
   until [ -b "$disk" ] && [ -b "$meta" ] || [ "$tries" -ge 90 ]; do tries=$((tries + 1)); sleep 1; done
   check
-  exec /bin/sh @script@ up "$resource"
+  /bin/sh @script@ up "$resource"
+  [ ! -e "$pairing.blank" ] ||
+    systemd-run --quiet --no-block --collect --description="Wait for the first data on $resource" -- \
+      flock --nonblock --conflict-exit-code 0 "/run/cairn-$resource.watch" /bin/sh "$0" watch "$resource" ||
+    unmark blank
 }
+
+# A disk that hangs must not keep the resource up.
+down() {
+  ! is_attached || timeout 20 /bin/sh "$0" note "$resource" || true
+  exec /bin/sh @script@ down "$resource"
+}
+
+zero_start() { dd if=/dev/zero of="$1" bs=1M count=1 oflag=direct conv=fsync,notrunc status=none; }
+refuse_held() { [ -z "$(ls "$(sysfs "$1")/holders")" ] || refuse "$1 is in use"; }
 
 # The claim lets a later run recognize half-written metadata.
 erase() {
   found=$(metadata_state)
-  case $found in blank | orphaned | paired) ;; *) refuse "not overwriting $meta, which is $found" ;; esac
-  [ -z "$(ls "$(sysfs "$meta")/holders")" ] || refuse "$meta is in use"
+  case $found in blank | orphaned | bypassed | paired) ;; *) refuse "not overwriting $meta, which is $found" ;; esac
+  refuse_held "$meta"
   record "$(claim_line)"
-  dd if=/dev/zero of="$meta" bs=1M count=1 oflag=direct conv=fsync,notrunc status=none
+  unmark blank
+  unmark bypassed
+  zero_start "$meta"
 }
 
 # Without earlier metadata, drbdadm draws a new device UUID (drbdadm_usage_cnt.c, adm_create_md).
@@ -54,8 +95,17 @@ create() {
   pair
 }
 
+# The data goes first: an interruption then leaves a blank disk, which apply resyncs.
+discard() {
+  check
+  refuse_held "$disk"
+  zero_start "$disk"
+  wipefs --quiet --all -- "$disk"
+  create
+}
+
 [ "$(readlink -m "$disk")" != "$(readlink -m "$meta")" ] || refuse "$meta is the backing disk itself"
 case $verb in
-  state | check | up | create | erase | pair) "$verb" ;;
+  state | check | owns | up | down | note | watch | create | discard | erase | pair) "$verb" ;;
   *) echo "unknown command: $verb" >&2; exit 64 ;;
 esac

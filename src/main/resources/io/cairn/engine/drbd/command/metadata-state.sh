@@ -2,15 +2,30 @@
 ## Inputs: disk meta pairing
 sysfs() { kernel=$(readlink -f "$1"); readlink -f "/sys/class/block/${kernel##*/}"; }
 
-# The UUID of a volume or array, or the serial number of a disk. Not a partition's UUID, which is copied with its table.
-identity() {
-  place=$(sysfs "$1")
-  if [ -e "$place/partition" ]; then printf 'sector %s of ' "$(cat "$place/start")"; place=${place%/*}; fi
-  for attribute in dm/uuid md/uuid serial device/serial device/wwid wwid loop/backing_file; do
-    value=$(cat "$place/$attribute" 2> /dev/null) || continue
-    [ -z "$value" ] || { printf %s "$value" | tr -cd '[:graph:]'; return; }
+# Words ATTRIBUTE=VALUE: the UUID of a volume or array, or the serial numbers of a disk.
+# Not a partition's UUID, which is copied with its table.
+identity() (
+  place=$(sysfs "$1") part='' words='' wwid=wwid
+  if [ -e "$place/partition" ]; then part=,sector$(cat "$place/start"); place=${place%/*}; fi
+  # NVMe namespaces share a serial number, and a kernel may change their wwid (nvme.h, NVME_QUIRK_BOGUS_NID)
+  if [ -e "$place/nsid" ]; then part=,namespace$(cat "$place/nsid")$part; wwid=; fi
+  for attribute in dm/uuid md/uuid serial device/serial device/wwid $wwid loop/backing_file; do
+    value=$(tr -cd '[:graph:]' 2> /dev/null < "$place/$attribute") || continue
+    [ -z "$value" ] || words="${words:+$words }$attribute=$value$part"
   done
-}
+  printf %s "${words:-none=$part}"
+)
+
+# Kernels differ in their attributes: one must be in the record, and none may contradict it.
+is_recorded_disk() (
+  set -f
+  { [ -b "$disk" ] && read -r _ kind words 2> /dev/null < "$pairing" && [ "$kind" = describes ]; } || exit 1
+  result=1
+  for word in $(identity "$disk"); do
+    case " $words " in *" $word "*) result=0 ;; *" ${word%%=*}="*) exit 1 ;; esac
+  done
+  exit "$result"
+)
 
 # DRBD holds both devices (drbd_nl.c, open_backing_devices).
 is_attached() {
@@ -26,10 +41,10 @@ begins_with_zeros() { read_start "$1" 1M | cmp --silent --bytes=1048576 - /dev/z
 
 # field OFFSET BYTES, of the superblock: 8 is the current UUID, 40 the device UUID, 60 the magic (drbd_main.c, meta_data_on_disk)
 field() { read_start "$meta" 4096 | od --address-radix=n --format=x1 --skip-bytes="$1" --read-bytes="$2" | tr -d ' '; }
-pair_line() { echo "$(field 40 8) describes $(identity "$disk")"; }
+pair_line() { printf '%s describes %s' "$(field 40 8)" "$(identity "$disk")"; }
 claim_line() { echo "writing $(blockdev --getsize64 "$meta") $(identity "$meta")"; }
 
-# Prints absent, unreadable, blank, foreign, orphaned or paired.
+# Prints absent, unreadable, blank, foreign, orphaned, bypassed or paired.
 metadata_state() {
   [ -b "$meta" ] || { echo absent; return; }
   { read_start "$meta" 1M && { [ ! -b "$disk" ] || read_start "$disk" 1M; }; } > /dev/null || { echo unreadable; return; }
@@ -38,8 +53,9 @@ metadata_state() {
     # a hand-built resource, which is yet to be recorded
     :8374026[bc]) if is_attached; then echo paired; else echo foreign; fi ;;
     "$(field 40 8) describes "*:8374026[bc])
-      if [ ! -b "$disk" ] || [ "$recorded" != "$(pair_line)" ]; then echo orphaned
-      elif is_attached || [ "$(field 8 8)" = 0000000000000004 ] || ! begins_with_zeros "$disk"; then echo paired
+      if ! is_recorded_disk; then echo orphaned
+      elif [ -e "$pairing.bypassed" ]; then if begins_with_zeros "$disk"; then echo orphaned; else echo bypassed; fi
+      elif is_attached || [ -e "$pairing.blank" ] || [ "$(field 8 8)" = 0000000000000004 ] || ! begins_with_zeros "$disk"; then echo paired
       else echo orphaned
       fi ;;
     *)

@@ -36,9 +36,39 @@ class MetadataPairingTest {
     run() { sh script "$1" r0; }
     fill() { dd if=/dev/$2 of=$1 bs=1M count=1 oflag=direct status=none; }
     md() { drbdmeta --force 77 v08 meta flex-external "$@"; }
-    use() { run create; fill disk urandom; md set-gi 1234:0:0:0:1:1; }
+    promote() { run create; md set-gi 1234:0:0:0:1:1; }
+    use() { promote; fill disk urandom; run check; }
+    refuses() { if run $1; then exit 1; fi; }
+    mounted() { mkfs.ext4 -qF disk; mkdir at; mount -o $1 disk at; run check || true; umount at; }
+    # these fake the kernel's DRBD, a power cut before create-md, and systemd
+    attached() { sed 's/^is_attached() {/& return 0/' script > faked; sh faked $1 r0; }
+    cut_off() { sed 's/drbdadm create-md/exit 0 #/' script > faked; sh faked $1 r0; }
+    cp /bin/true systemd-run
+    PATH=$PWD:$PATH
     echo 'echo attached' > attach
     """;
+
+  @ParameterizedTest
+  @CsvSource({
+    "wwid=a, wwid=a device/serial=b, paired",
+    "wwid=a device/serial=b, wwid=a, paired",
+    "wwid=a device/serial=b, wwid=c device/serial=b, orphaned",
+    "wwid=a, serial=b, orphaned",
+    "nsid=1 device/serial=b, nsid=2 device/serial=b, orphaned",
+    "nsid=1 device/serial=b wwid=a, nsid=1 device/serial=b wwid=c, paired"
+  })
+  void comparesTheAttributesThatBothKernelsHave(
+      String before, String after, String state, @TempDir Path folder) throws IOException {
+    String change =
+        """
+        sed -i 's/^sysfs() .*/sysfs() { echo sys; }/' script
+        has() { rm -rf sys; mkdir -p sys/device sys/holders; for it; do echo ${it#*=} > sys/${it%%=*}; done; }
+        has %s; use; has %s"""
+            .formatted(before, after);
+
+    attachesOnlyTheDiskThatTheMetadataDescribes(
+        change, state.replace("paired", "paired attached"), folder);
+  }
 
   @ParameterizedTest
   @CsvSource(
@@ -52,6 +82,17 @@ class MetadataPairingTest {
     use; fill other urandom; mv other disk             | orphaned
     use; fill other urandom; mv other disk; run pair   | paired attached
     use; mv other disk; run create                     | paired attached
+    promote                                            | paired attached
+    promote; fill disk urandom; attached watch; fill disk zero | orphaned
+    use; fill disk zero; attached down                 | paired attached
+    use; fill disk zero; run down; run owns            | orphaned
+    promote; mv other disk; refuses owns               | orphaned
+    use; mounted ro                                    | paired attached
+    use; mounted rw; refuses discard                   | bypassed
+    promote; mounted rw; fill disk zero                | orphaned
+    use; mounted rw; fill disk zero; run create        | paired attached
+    use; run discard                                   | paired attached
+    use; cut_off discard; cmp -n 1M disk /dev/zero     | blank
     use; mv other meta                                 | blank
     use; md write-dev-uuid 99                          | foreign
     use; rm r0.pairing                                 | foreign
