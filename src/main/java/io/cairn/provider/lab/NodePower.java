@@ -112,8 +112,9 @@ final class NodePower {
     String kernel = disk.newestKernel().orElse(ofImage);
     disk.extract(kernel, node.text());
     List<String> arguments = new ArrayList<>(Files.readAllLines(files.boot()));
-    // the image's kernel is already unpacked, and so boots sooner
-    if (!kernel.equals(ofImage)) {
+    // The image's kernel is already unpacked, and so boots sooner. But with such a kernel, QEMU 7.2
+    // loads the initrd over the ACPI tables of a VM that has a TPM.
+    if (!kernel.equals(ofImage) || LabTpm.isIn(arguments)) {
       arguments.set(arguments.indexOf("-kernel") + 1, disk.kernel(kernel).toString());
     }
     return new XenBoot(disk, directory.sockets()).over(arguments, kernel);
