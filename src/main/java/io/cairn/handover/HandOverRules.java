@@ -158,9 +158,10 @@ record HandOverRules(Context context) {
               "the backing disk " + replica.disk() + ", but " + disk + " in the file",
               "Declare the current backing disk."));
     }
-    if (!ExternalMetadata.of(declared, node.name(), context.cluster())
+    if (!ExternalMetadata.of(declared, node.name(), context.cluster()).stream()
         .map(it -> blocks.at(it.device()))
-        .equals(replica.metadataDevice().map(blocks::behind))) {
+        .toList()
+        .equals(replica.metadataDevice().stream().map(blocks::behind).toList())) {
       findings.add(
           refusal(
               where,
