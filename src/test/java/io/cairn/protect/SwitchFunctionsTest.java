@@ -78,9 +78,10 @@ class SwitchFunctionsTest {
         printf '%%s ext4\\n' "%s" "/dev/other ${mount}2" "#/dev/former $mount" | tee before > fstab
         retire_fstab; retire_fstab
         awk '!/^#/ { print $1 }' fstab
-        restore_fstab; cmp fstab before""";
+        restore_fstab; cmp fstab before"""
+            .formatted(line);
 
-    assertThat(run("ext4", script.formatted(line))).isEqualTo("/dev/other");
+    assertThat(run("ext4", script)).isEqualTo("/dev/other");
   }
 
   @ParameterizedTest
