@@ -1,4 +1,5 @@
 ## The script behind the units and the steps of an encrypted layer. It is installed on the nodes.
+## Inputs: key mapping refused sealed typed
 # sh luks.sh VERB LAYER DEVICE [ARGUMENT...]
 # Run by the units cairn-key- and cairn-luks-LAYER.service, and by Cairn.
 set -eu
@@ -7,6 +8,7 @@ export LC_ALL=C
 verb=$1 layer=$2 device=$3
 shift 3
 @state@
+header_bytes=@headerBytes@
 unit=cairn-luks-$layer.service
 trial=cairn-unseal-$layer
 former=/var/lib/cairn/luks/$layer.size
@@ -98,13 +100,13 @@ write_header() {
   [ -s "$key" ] || fail 'this node does not have the key'
   [ "$(sealed_line 1)" = "$(id_of "$key")" ] || fail 'the key is not sealed'
   holds unfinished
-  truncate --size=$((@headerBytes@ + 1048576)) "$TMPDIR/header"
+  truncate --size=$((header_bytes + 1048576)) "$TMPDIR/header"
   # a random key needs no costly derivation; DRBD 8.4 needs the sector size of the disk for its metadata
-  cryptsetup luksFormat --batch-mode --type luks2 --cipher aes-xts-plain64 --key-size 512 --offset $((@headerBytes@ / 512)) \
+  cryptsetup luksFormat --batch-mode --type luks2 --cipher aes-xts-plain64 --key-size 512 --offset $((header_bytes / 512)) \
     --sector-size "$1" --pbkdf pbkdf2 --pbkdf-force-iterations 1000 --luks2-keyslots-size 2M \
     --subsystem cairn-unfinished --label "$(sealed_line 1)" --key-file "$key" "$TMPDIR/header"
   copy if="$TMPDIR/header" of="$device" count=4096
-  copy if="$TMPDIR/header" of="$device" count=@headerBytes@
+  copy if="$TMPDIR/header" of="$device" count="$header_bytes"
 }
 
 # Unwritten sectors decrypt to noise, and the layers above accept only a device that begins with zeros.
@@ -112,7 +114,7 @@ format() {
   ! is_ours || return 0
   ! is_mapped || fail "$mapping is open"
   drop_scratch
-  size=$(($(blockdev --getsize64 "$device") - @headerBytes@))
+  size=$(($(blockdev --getsize64 "$device") - header_bytes))
   [ "$size" -ge 1048576 ] || fail "$device is too small"
   users=$(lsblk --noheadings --raw --output NAME -- "$device" | tail -n +2)
   [ -z "$users" ] || fail "$device is used by $users"
@@ -147,7 +149,7 @@ open() {
   udevadm settle --timeout=30 || true
 }
 
-record_size() { echo $(($(blockdev --getsize64 "$device") - @headerBytes@)) > "$former"; sync --file-system "$former"; }
+record_size() { echo $(($(blockdev --getsize64 "$device") - header_bytes)) > "$former"; sync --file-system "$former"; }
 has_drbd() { blkid --probe --no-part-details --match-types drbd --output export "$@" -- "/dev/mapper/$mapping" | grep -q -x TYPE=drbd; }
 
 # A disk that was enlarged without an apply still has DRBD's metadata at its former end.
@@ -169,7 +171,7 @@ erase() {
   ! is_mapped || fail "$mapping is open"
   holds luks unfinished
   drop_scratch
-  copy if=/dev/zero of="$device" seek=4096 count=$((@headerBytes@ - 4096))
+  copy if=/dev/zero of="$device" seek=4096 count=$((header_bytes - 4096))
   copy if=/dev/zero of="$device" count=4096
 }
 

@@ -35,7 +35,8 @@ class UnmetNeedsTest {
           LayerCondition.RESHAPED,
           LayerCondition.SNAPSHOT_SCHEDULE_ENDED,
           NodeCondition.FENCE_PASSWORDS,
-          NodeCondition.OBSOLETE_EXPORT_SERVERS_GONE);
+          NodeCondition.OBSOLETE_EXPORT_SERVERS_GONE,
+          NodeCondition.UNCONFIRMED_FIREWALL);
 
   /** This also covers the needs that only order steps, which no survey can contradict. */
   @Test
