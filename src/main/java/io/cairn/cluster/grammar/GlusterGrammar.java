@@ -3,6 +3,7 @@ package io.cairn.cluster.grammar;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NetworkName;
@@ -97,8 +98,7 @@ public final class GlusterGrammar {
     layers.forEach(
         (name, layer) -> {
           if (layer instanceof Layer.GlusterMount mount) {
-            Layer.GlusterVolume volume =
-                volume(mount, Objects.requireNonNull(said.get(name.text())));
+            GlusterVolume volume = volume(mount, Objects.requireNonNull(said.get(name.text())));
             all.put(volume.name(), volume);
             all.put(
                 name,
@@ -115,8 +115,8 @@ public final class GlusterGrammar {
     return all;
   }
 
-  private static Layer.GlusterVolume volume(Layer.GlusterMount mount, Value.Fields said) {
-    return new Layer.GlusterVolume(
+  private static GlusterVolume volume(Layer.GlusterMount mount, Value.Fields said) {
+    return new GlusterVolume(
         new LayerName(mount.name() + VOLUME),
         mount.over(),
         mount.name(),

@@ -3,6 +3,7 @@ package io.cairn.engine.filesystem;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
@@ -80,7 +81,7 @@ final class MountUnit {
     }
     // glusterd does not start a brick whose directory is missing, and does not try again
     // (glusterd-utils.c, glusterd_brick_start); with nofail, nothing else waits for this mount
-    if (cluster.above(layer).stream().anyMatch(Layer.GlusterVolume.class::isInstance)) {
+    if (cluster.above(layer).stream().anyMatch(GlusterVolume.class::isInstance)) {
       text.append("Before=glusterd.service\n");
     }
     if (use == Use.HELD) {

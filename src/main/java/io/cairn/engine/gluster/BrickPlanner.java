@@ -9,7 +9,7 @@ import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
@@ -23,8 +23,7 @@ import java.util.Optional;
  *
  * @param coordinator the node that runs the commands; one that knows the volume
  */
-record BrickPlanner(
-    Layer.GlusterVolume layer, Context context, NodeName coordinator, VolumeFacts seen) {
+record BrickPlanner(GlusterVolume layer, Context context, NodeName coordinator, VolumeFacts seen) {
   private Bricks bricks() {
     return new Bricks(layer, context.cluster());
   }

@@ -5,6 +5,7 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.HostNames;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  * system. If that is not mounted, the directory is missing, so nothing is written to the root file
  * system.
  */
-record Bricks(Layer.GlusterVolume volume, Cluster cluster) {
+record Bricks(GlusterVolume volume, Cluster cluster) {
   List<NodeName> nodes() {
     return cluster.nodesOf(volume);
   }

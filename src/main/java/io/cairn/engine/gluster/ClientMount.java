@@ -18,6 +18,7 @@ import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;
@@ -74,15 +75,15 @@ record ClientMount(Layer.GlusterMount layer, Context context) {
     return Units.own("gluster", layer.name());
   }
 
-  private Layer.GlusterVolume volume() {
+  private GlusterVolume volume() {
     return volume(layer, context.cluster());
   }
 
   /** The volume that the layer mounts. */
-  static Layer.GlusterVolume volume(Layer layer, Cluster cluster) {
+  static GlusterVolume volume(Layer layer, Cluster cluster) {
     return cluster.lowerLayers(layer).stream()
-        .filter(Layer.GlusterVolume.class::isInstance)
-        .map(Layer.GlusterVolume.class::cast)
+        .filter(GlusterVolume.class::isInstance)
+        .map(GlusterVolume.class::cast)
         .findFirst()
         .orElseThrow();
   }

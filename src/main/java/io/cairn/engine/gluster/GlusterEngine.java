@@ -10,6 +10,7 @@ import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ public final class GlusterEngine implements LayerEngine {
   @Override
   public Requirements requirements(Layer layer, Cluster cluster) {
     return switch ((Layer.Gluster) layer) {
-      case Layer.GlusterVolume volume ->
+      case GlusterVolume volume ->
           new Requirements(packages("glusterfs-server", volume), List.of());
       case Layer.GlusterMount mount ->
           new Requirements(
@@ -41,7 +42,7 @@ public final class GlusterEngine implements LayerEngine {
     };
   }
 
-  private static List<String> packages(String own, Layer.GlusterVolume volume) {
+  private static List<String> packages(String own, GlusterVolume volume) {
     return volume.isEncrypted() ? List.of(own, "openssl") : List.of(own);
   }
 
@@ -54,7 +55,7 @@ public final class GlusterEngine implements LayerEngine {
   public List<Probe> probes(Cluster cluster, NodeName node) {
     List<Probe> probes = new ArrayList<>();
     for (Layer layer : cluster.bottomUpOn(node)) {
-      if (layer instanceof Layer.GlusterVolume volume) {
+      if (layer instanceof GlusterVolume volume) {
         probes.add(VolumeFacts.probe(volume, node, cluster));
       } else if (layer instanceof Layer.GlusterMount mount) {
         probes.addAll(ClientMount.probes(mount));
@@ -74,7 +75,7 @@ public final class GlusterEngine implements LayerEngine {
                 .flatMap(
                     layer ->
                         switch (layer) {
-                          case Layer.GlusterVolume volume ->
+                          case GlusterVolume volume ->
                               new VolumePlanner(volume, context).steps().stream();
                           case Layer.GlusterMount mount ->
                               new ClientMount(mount, context).steps().stream();
@@ -91,7 +92,7 @@ public final class GlusterEngine implements LayerEngine {
       throw new IllegalArgumentException("This is a bug in Cairn: not of Gluster: " + layer);
     }
     return switch (own) {
-      case Layer.GlusterVolume volume -> new VolumePlanner(volume, context).forget();
+      case GlusterVolume volume -> new VolumePlanner(volume, context).forget();
       case Layer.GlusterMount mount -> new ClientMount(mount, context).forget();
     };
   }
@@ -132,8 +133,7 @@ public final class GlusterEngine implements LayerEngine {
         .flatMap(
             layer ->
                 switch (layer) {
-                  case Layer.GlusterVolume volume ->
-                      new VolumeStates(volume, context).all().stream();
+                  case GlusterVolume volume -> new VolumeStates(volume, context).all().stream();
                   case Layer.GlusterMount mount ->
                       new ClientMount(mount, context).states().stream();
                 })
@@ -154,10 +154,10 @@ public final class GlusterEngine implements LayerEngine {
         .toList();
   }
 
-  private static Stream<Layer.GlusterVolume> volumes(Cluster cluster) {
+  private static Stream<GlusterVolume> volumes(Cluster cluster) {
     return cluster.bottomUp().stream()
-        .filter(Layer.GlusterVolume.class::isInstance)
-        .map(Layer.GlusterVolume.class::cast);
+        .filter(GlusterVolume.class::isInstance)
+        .map(GlusterVolume.class::cast);
   }
 
   private static Stream<Layer.Gluster> ownLayers(Cluster cluster) {

@@ -2,6 +2,7 @@ package io.cairn.engine.gluster;
 
 import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerSizes;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.shell.Shell;
@@ -18,7 +19,7 @@ record GlusterGuide(Layer.Gluster layer) implements LayerGuide {
   public List<String> failure() {
     return List.of(
         switch (layer) {
-          case Layer.GlusterVolume volume ->
+          case GlusterVolume volume ->
               volume.replica() == 1
                   ? "While a brick is down, its files are unavailable."
                   : "While a brick is down, its replicas serve the files. The brick is healed when it returns.";
@@ -30,7 +31,7 @@ record GlusterGuide(Layer.Gluster layer) implements LayerGuide {
   @Override
   public List<Use> looking() {
     return switch (layer) {
-      case Layer.GlusterVolume volume ->
+      case GlusterVolume volume ->
           List.of(
               new Use("gluster volume status " + volume.volume(), "shows its bricks"),
               new Use(

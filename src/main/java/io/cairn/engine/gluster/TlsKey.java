@@ -11,6 +11,7 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;
@@ -56,7 +57,7 @@ record TlsKey(Context context) {
   private static Holders holders(Cluster cluster) {
     SequencedSet<NodeName> nodes = new TreeSet<>();
     for (Layer layer : cluster.bottomUp()) {
-      if (layer instanceof Layer.GlusterVolume volume && volume.isEncrypted()) {
+      if (layer instanceof GlusterVolume volume && volume.isEncrypted()) {
         nodes.addAll(cluster.nodesOf(volume));
         nodes.addAll(volume.clients());
       }

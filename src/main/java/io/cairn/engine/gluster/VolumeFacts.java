@@ -3,7 +3,7 @@ package io.cairn.engine.gluster;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;
 import io.cairn.shell.Shell;
@@ -20,7 +20,7 @@ record VolumeFacts(List<String> lines) {
   private static final Pattern REPLICAS =
       Pattern.compile("x \\(?(\\d{1,3})(?: \\+ (\\d{1,3})\\))?");
 
-  static Probe probe(Layer.GlusterVolume volume, NodeName node, Cluster cluster) {
+  static Probe probe(GlusterVolume volume, NodeName node, Cluster cluster) {
     Bricks bricks = new Bricks(volume, cluster);
     String path = bricks.directory();
     return new Probe(
@@ -44,11 +44,11 @@ record VolumeFacts(List<String> lines) {
         List.of("glusterd.service"));
   }
 
-  private static String name(Layer.GlusterVolume volume) {
+  private static String name(GlusterVolume volume) {
     return "gluster:" + volume.volume();
   }
 
-  static VolumeFacts of(Layer.GlusterVolume volume, NodeFacts facts) {
+  static VolumeFacts of(GlusterVolume volume, NodeFacts facts) {
     return new VolumeFacts(
         facts
             .reply(name(volume))

@@ -10,6 +10,7 @@ import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
@@ -23,7 +24,7 @@ import java.util.Optional;
  * The planner for a volume, from the facts of its brick nodes. The commands run on one of those
  * nodes.
  */
-record VolumePlanner(Layer.GlusterVolume layer, Context context) {
+record VolumePlanner(GlusterVolume layer, Context context) {
   static final String QUIETLY = "gluster --mode=script ";
 
   private Bricks bricks() {
@@ -38,15 +39,15 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
     return NodeCondition.GLUSTERD_UP.on(node);
   }
 
-  static Condition pool(Layer.GlusterVolume layer) {
+  static Condition pool(GlusterVolume layer) {
     return ClusterCondition.PEERS_PROBED.of(layer.volume());
   }
 
-  static Condition directory(Layer.GlusterVolume layer, NodeName node) {
+  static Condition directory(GlusterVolume layer, NodeName node) {
     return LayerCondition.BRICK_DIRECTORY.of(layer.name(), node);
   }
 
-  static Condition asDeclared(Layer.GlusterVolume layer) {
+  static Condition asDeclared(GlusterVolume layer) {
     return ClusterCondition.BRICKS_AS_DECLARED.of(layer.volume());
   }
 
@@ -250,7 +251,7 @@ record VolumePlanner(Layer.GlusterVolume layer, Context context) {
   /**
    * Without {@code detail}, a long brick name wraps away from its state (cli_print_brick_status).
    */
-  static Guard everyBrickRuns(Layer.GlusterVolume layer) {
+  static Guard everyBrickRuns(GlusterVolume layer) {
     return Guard.that(
         "every brick runs",
         """

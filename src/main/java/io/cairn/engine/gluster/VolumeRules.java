@@ -6,7 +6,7 @@ import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,12 +16,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The rules for problems of a volume. */
-record VolumeRules(Layer.GlusterVolume layer, Context context) {
+record VolumeRules(GlusterVolume layer, Context context) {
   /**
    * The findings that follow from the cluster file alone. Without quorum, reads fail too
    * (xlators/cluster/afr/src/afr-read-txn.c).
    */
-  static List<Finding> of(Layer.GlusterVolume layer, Cluster cluster) {
+  static List<Finding> of(GlusterVolume layer, Cluster cluster) {
     return layer.replica() == 2
         ? List.of(
             Finding.warning(Code.GL_NO_QUORUM)

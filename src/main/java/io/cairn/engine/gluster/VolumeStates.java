@@ -4,13 +4,13 @@ import io.cairn.engine.Activity;
 import io.cairn.engine.Context;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
-import io.cairn.graph.Layer;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Optional;
 
 /** The state of each brick, for {@code status}. */
-record VolumeStates(Layer.GlusterVolume layer, Context context) {
+record VolumeStates(GlusterVolume layer, Context context) {
   List<LayerState> all() {
     return context.cluster().nodesOf(layer).stream().map(this::on).toList();
   }

@@ -5,6 +5,7 @@ import io.cairn.engine.snapshot.Snapshot;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Application;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
 import io.cairn.graph.Timer;
@@ -83,7 +84,7 @@ public final class SubvolumeSnapshots {
                         || above instanceof Timer
                         || above instanceof Layer.Export
                         || above instanceof Layer.Machine
-                        || above instanceof Layer.GlusterVolume)
+                        || above instanceof GlusterVolume)
             .findFirst();
     if (running.isPresent()) {
       return new Answer.Refused(

@@ -2,8 +2,8 @@ package io.cairn.engine.node;
 
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.HostNames;
-import io.cairn.graph.Layer;
 import io.cairn.graph.name.NetworkName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
@@ -104,7 +104,7 @@ final class HostsFile {
   }
 
   /** The cluster's GlusterFS volumes. */
-  private record Volumes(List<Layer.GlusterVolume> all) {
+  private record Volumes(List<GlusterVolume> all) {
     static Volumes of(Cluster cluster) {
       return cluster
           .derived()
@@ -114,8 +114,8 @@ final class HostsFile {
               () ->
                   new Volumes(
                       cluster.bottomUp().stream()
-                          .filter(Layer.GlusterVolume.class::isInstance)
-                          .map(Layer.GlusterVolume.class::cast)
+                          .filter(GlusterVolume.class::isInstance)
+                          .map(GlusterVolume.class::cast)
                           .toList()));
     }
 

@@ -2,7 +2,7 @@ package io.cairn.engine.node;
 
 import io.cairn.engine.Context;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.node.Node;
 import java.util.List;
@@ -40,7 +40,7 @@ record UnmanagedNames(Set<NodeName> nodes) {
             .map(Node::name)
             .toList();
     if (candidates.isEmpty()
-        || cluster.bottomUp().stream().anyMatch(Layer.GlusterVolume.class::isInstance)) {
+        || cluster.bottomUp().stream().anyMatch(GlusterVolume.class::isInstance)) {
       return NONE;
     }
     Set<String> managed =

@@ -3,6 +3,7 @@ package io.cairn.engine.systemd;
 import io.cairn.graph.Application;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
 import io.cairn.graph.Share;
@@ -53,7 +54,7 @@ public final class Units {
       case Layer.FileSystem fileSystem -> Optional.of(mount(fileSystem.mount()));
       case Application application -> Optional.of(application.unit());
       case Layer.Export export -> Optional.of(server(export, cluster));
-      case Layer.GlusterVolume _ -> Optional.empty();
+      case GlusterVolume _ -> Optional.empty();
       case Layer.Machine machine -> Optional.of(own("machine", machine.name()));
       case Timer timer -> Optional.of(timer.unit());
       case Layer.Top top -> Optional.of(own(top.type(), top.name()));

@@ -5,6 +5,7 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
 import io.cairn.graph.name.LayerName;
@@ -71,8 +72,7 @@ record Placement(Cluster cluster, CloudFacts facts, Map<NodeName, String> hosts)
     return switch (layer) {
       // a stacked resource has the nodes of its lower resource too
       case Layer.Drbd resource when cluster.thirdCopyOf(resource).isEmpty() -> Stream.of(nodes);
-      case Layer.GlusterVolume volume ->
-          nodes.stream().gather(Gatherers.windowFixed(volume.replica()));
+      case GlusterVolume volume -> nodes.stream().gather(Gatherers.windowFixed(volume.replica()));
       case Layer.Existing _,
           Layer.Partition _,
           Layer.Raid _,
@@ -106,7 +106,7 @@ record Placement(Cluster cluster, CloudFacts facts, Map<NodeName, String> hosts)
   }
 
   private static Finding sameHost(Layer layer, List<NodeName> nodes) {
-    LayerName name = layer instanceof Layer.GlusterVolume volume ? volume.volume() : layer.name();
+    LayerName name = layer instanceof GlusterVolume volume ? volume.volume() : layer.name();
     return Finding.warning(Code.CLOUD_SAME_HOST)
         .at(Location.of(name))
         .saw(

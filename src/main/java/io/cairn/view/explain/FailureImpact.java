@@ -3,6 +3,7 @@ package io.cairn.view.explain;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cache;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
 import io.cairn.graph.name.DevicePath;
@@ -142,7 +143,7 @@ record FailureImpact(List<Layer> fails, List<Layer> holds, List<Layer> uncached)
     private boolean isRedundant(Layer layer) {
       return switch (layer) {
         case Layer.Drbd _ -> cluster.nodesOf(layer).size() > 1;
-        case Layer.GlusterVolume volume ->
+        case GlusterVolume volume ->
             ReplicaSet.of(volume, node, cluster).hasQuorum(other -> !other.equals(node));
         case Layer.Existing _,
             Layer.Partition _,

@@ -2,6 +2,7 @@ package io.cairn.view.explain;
 
 import io.cairn.engine.LayerGuide;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Mobility;
 import io.cairn.graph.name.NodeName;
@@ -64,7 +65,7 @@ record FailureWords(Layer layer, LayerGuide guide, Cluster cluster) {
             + drbd.name()
         : held.name()
             + " continues on its other "
-            + (held instanceof Layer.GlusterVolume ? "bricks" : "members")
+            + (held instanceof GlusterVolume ? "bricks" : "members")
             + ", and so do the layers over it";
   }
 

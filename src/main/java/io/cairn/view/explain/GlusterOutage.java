@@ -2,6 +2,7 @@ package io.cairn.view.explain;
 
 import io.cairn.engine.Health;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.view.explain.Consequence.Outcome;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The effect of a failure on a GlusterFS volume's bricks. */
-record GlusterOutage(Baseline baseline, Layer.GlusterVolume volume) {
+record GlusterOutage(Baseline baseline, GlusterVolume volume) {
   Optional<Consequence> of(Fault fault) {
     Cluster cluster = baseline.cluster();
     return cluster.nodesOf(volume).contains(fault.node())

@@ -1,7 +1,7 @@
 package io.cairn.view.explain;
 
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.function.Predicate;
@@ -13,7 +13,7 @@ record ReplicaSet(List<NodeName> nodes) {
   }
 
   /** The set of that node's brick. */
-  static ReplicaSet of(Layer.GlusterVolume volume, NodeName node, Cluster cluster) {
+  static ReplicaSet of(GlusterVolume volume, NodeName node, Cluster cluster) {
     List<NodeName> all = cluster.nodesOf(volume);
     int first = all.indexOf(node) / volume.replica() * volume.replica();
     return new ReplicaSet(all.subList(first, first + volume.replica()));

@@ -3,6 +3,7 @@ package io.cairn.view.explain;
 import io.cairn.engine.Context;
 import io.cairn.engine.Engines;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.ClusterName;
 import io.cairn.view.explain.Consequence.Outcome;
@@ -66,7 +67,7 @@ public record Risks(ClusterName cluster, boolean isLive, List<Scenario> scenario
     Cluster cluster = baseline.cluster();
     List<Consequence> all = new ArrayList<>(new LocalOutage(baseline, fault).all().toList());
     for (Layer layer : cluster.layers().values()) {
-      if (layer instanceof Layer.GlusterVolume volume) {
+      if (layer instanceof GlusterVolume volume) {
         new GlusterOutage(baseline, volume).of(fault).ifPresent(all::add);
       } else if (ActiveActiveOutage.isBase(layer, cluster)) {
         new ActiveActiveOutage(baseline, layer).of(fault).ifPresent(all::add);

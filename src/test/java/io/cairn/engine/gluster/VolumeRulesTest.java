@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.FakePrograms;
 import io.cairn.engine.Stack;
-import io.cairn.graph.Layer;
+import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,8 +46,8 @@ class VolumeRulesTest {
     return stack;
   }
 
-  private static Layer.GlusterVolume volume(Stack stack) {
-    return (Layer.GlusterVolume) stack.layer("www-volume");
+  private static GlusterVolume volume(Stack stack) {
+    return (GlusterVolume) stack.layer("www-volume");
   }
 
   private static List<String> errors(Stack stack) {
