@@ -25,6 +25,7 @@ class MetricsTest {
           "erp/resync-running",
           "erp/applied",
           "automatic/witness",
+          "routed/applied",
           "backup/service");
 
   private static String metrics(String name) throws IOException {
