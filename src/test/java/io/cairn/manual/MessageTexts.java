@@ -125,7 +125,14 @@ final class MessageTexts {
     return new MessageHelp(
         first.code(),
         first.title(),
-        WRITTEN.getOrDefault(first.code(), capitalized(severity) + ". " + variants));
+        WRITTEN.getOrDefault(first.code(), capitalized(severity) + ". " + withCaveat(variants)));
+  }
+
+  /** The source's last alternative is the command for internal metadata. */
+  private static String withCaveat(String text) {
+    return text.contains("drbdadm attach NAME")
+        ? text + "\n  With external metadata, attach only as in docs/external-metadata.md."
+        : text;
   }
 
   private static String variant(PossibleFinding finding, String title) {

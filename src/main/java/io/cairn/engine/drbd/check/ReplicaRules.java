@@ -88,11 +88,10 @@ public record ReplicaRules(ResourceView view, Context context) {
 
   /** drbdadm alone would attach any disk with external metadata. */
   private String attach() {
-    // not last: 'cairn explain' would show this text for all resources
-    if (view.declared().metadata().isEmpty()) {
-      return "drbdadm attach " + view.name();
+    if (view.declared().metadata().isPresent()) {
+      return DrbdCommands.adjust(view.declared()).toShell();
     }
-    return DrbdCommands.adjust(view.declared()).toShell();
+    return "drbdadm attach " + view.name();
   }
 
   /** A diskless primary has written to this replica, and now has a blank disk. */
