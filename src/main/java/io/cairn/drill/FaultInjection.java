@@ -5,6 +5,7 @@ import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.MemberUnits;
+import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Application;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
@@ -46,7 +47,9 @@ record FaultInjection(Drill drill) {
       case DISK ->
           here(
               "Remove the backing disks on " + node,
-              during(drbd("detach --force"), drbd("attach")));
+              during(
+                  each(drill.resources(), it -> "drbdadm detach --force " + it.name()),
+                  each(drill.resources(), FaultInjection::attach)));
       case SERVICE ->
           here(
               "Kill the services, containers and VMs on " + node, signal("KILL", drill.services()));
@@ -187,8 +190,11 @@ record FaultInjection(Drill drill) {
     return each(addresses, address -> "ip route " + verb + " blackhole " + Shell.quote(address));
   }
 
-  private String drbd(String verb) {
-    return each(drill.resources(), resource -> "drbdadm " + verb + " " + resource.name());
+  /** Unlike drbdadm, the unit checks that external metadata describes the disk. */
+  private static String attach(Layer.Drbd resource) {
+    return resource.metadata().isPresent()
+        ? "systemctl reload-or-restart " + Units.resourceUp(resource.name())
+        : "drbdadm attach " + resource.name();
   }
 
   private static <T> String each(List<T> all, Function<T, String> command) {

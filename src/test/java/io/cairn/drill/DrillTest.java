@@ -22,6 +22,10 @@ class DrillTest {
   private static final NodeName N2 = new NodeName("n2");
 
   private static Cluster cluster(String failover) {
+    return cluster(failover, "");
+  }
+
+  private static Cluster cluster(String failover, String resourceKeys) {
     String text =
         """
         cluster: test
@@ -32,11 +36,11 @@ class DrillTest {
           replication: { subnet: 10.0.254.0/30, interface: eth1 }
           lan: { subnet: 10.1.0.0/24, interface: eth0 }
         layers:
-          r0:   { type: drbd, over: /dev/disk/by-id/virtio-data }
+          r0:   { type: drbd, over: /dev/disk/by-id/virtio-data%s }
           data: { type: ext4, over: r0, mount: /srv/data }
         failover: %s
         """
-            .formatted(failover);
+            .formatted(resourceKeys, failover);
     return parse(text);
   }
 
@@ -59,6 +63,17 @@ class DrillTest {
         .map(Step::commands)
         .map(commands -> commands.getFirst().toShell())
         .toList();
+  }
+
+  @Test
+  void aDiskWithExternalMetadataIsAttachedThroughItsCheck() {
+    Cluster cluster = cluster("manual", ", metadata: /dev/disk/by-id/virtio-meta");
+    Layer.Drbd resource = (Layer.Drbd) cluster.layer(new LayerName("r0"));
+    Step step = new Drill(cluster, Failure.DISK, N1, List.of(resource)).steps().getFirst();
+
+    assertThat(step.commands().getFirst().toShell())
+        .endsWith("; systemctl reload-or-restart cairn-drbd-r0.service'");
+    assertThat(scripts(Failure.DISK).getFirst()).endsWith("; drbdadm attach r0'");
   }
 
   @Test

@@ -204,6 +204,11 @@ public final class Units {
     return "cairn-" + resource + ".target";
   }
 
+  /** The unit that attaches and connects a replicated resource; a reload does so again. */
+  public static String resourceUp(LayerName resource) {
+    return "cairn-drbd-" + resource + ".service";
+  }
+
   /**
    * The marker file on a node that records that the resource was last active there, and may be
    * promoted there at boot.

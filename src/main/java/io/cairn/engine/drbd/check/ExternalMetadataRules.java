@@ -83,7 +83,7 @@ record ExternalMetadataRules(ResourceView view, Context context) {
         .at(place(on, external))
         .saw(
             on.known().pairing().equals(Optional.of(MetadataPairing.BYPASSED))
-                ? disk(on) + " was mounted read-write without DRBD, and needs a full resync"
+                ? disk(on) + " was mounted or written to without DRBD, and needs a full resync"
                 : "data on %s, and a metadata device that is %s"
                     .formatted(disk(on), on.known().pairing().orElseThrow().word()),
             "the two devices that were used together, or a blank backing disk")
@@ -102,8 +102,7 @@ record ExternalMetadataRules(ResourceView view, Context context) {
                 switch (state) {
                   // DRBD_METADATA_UNREADABLE reports an I/O error
                   case PAIRED, UNREADABLE -> Optional.empty();
-                  case BYPASSED ->
-                      Optional.of("metadata that lacks the writes of a mount without DRBD");
+                  case BYPASSED -> Optional.of("metadata that lacks the writes made without DRBD");
                   case FOREIGN -> Optional.of("data that is not this resource's metadata");
                   case ABSENT, BLANK, ORPHANED ->
                       isAttached(on)

@@ -69,7 +69,10 @@ public record ExternalMetadata(LayerName resource, Below.Backing backing, Device
     return run("check");
   }
 
-  /** Fails unless the node has recorded the two devices together, whatever the disk holds. */
+  /**
+   * Fails unless the node has recorded the two devices together, whatever the disk holds. Precedes
+   * a wipe.
+   */
   public Command owns() {
     return run("owns");
   }

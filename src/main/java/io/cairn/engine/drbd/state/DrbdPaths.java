@@ -63,7 +63,7 @@ public final class DrbdPaths {
   }
 
   public static String upUnit(LayerName resource) {
-    return "cairn-drbd-" + resource + ".service";
+    return Units.resourceUp(resource);
   }
 
   public static String bootUnit(LayerName resource) {

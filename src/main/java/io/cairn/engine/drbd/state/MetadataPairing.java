@@ -15,7 +15,7 @@ public enum MetadataPairing {
    * This resource's metadata, beside another disk, a blank one or none. It counts as no metadata.
    */
   ORPHANED,
-  /** The backing disk was found mounted without DRBD. It counts as no metadata. */
+  /** The backing disk was mounted or written to without DRBD. It counts as no metadata. */
   BYPASSED,
   /** The metadata of the backing disk. */
   PAIRED;

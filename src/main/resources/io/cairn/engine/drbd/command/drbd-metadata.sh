@@ -1,5 +1,5 @@
 ## The script for resources with external metadata. It is installed only on their nodes.
-# sh drbd-metadata.sh state|check|owns|up|down|note|watch|create|discard|erase|pair RESOURCE
+# sh drbd-metadata.sh state|check|owns|up|down|note|seal|watch|create|discard|erase|pair RESOURCE
 # DRBD believes external metadata, whichever disk is attached with it (User's Guide 8.4, "External meta data").
 set -eu
 export LC_ALL=C
@@ -35,11 +35,45 @@ watch() {
   done
 }
 
-pair() { note; record "$(pair_line)"; unmark bypassed; }
+# A full or read-only system disk must not keep the replica from starting: without a baseline, nothing is refused.
+baseline() {
+  { echo "$(this_boot) $1" > "$pairing.baseline.new" && sync "$pairing.baseline.new" && mv -f "$pairing.baseline.new" "$pairing.baseline"; } ||
+    rm -f "$pairing.baseline.new" "$pairing.baseline" || true
+  sync "${pairing%/*}" || true
+}
 
-# Compares only the record, whatever the disk holds.
+# Records the disk as DRBD has left it. The write counter ends with this boot; the file system's superblock also shows a
+# mount by a rescue system. Unused blocks are left out, since they may differ between the members of a mirror.
+seal() {
+  ! is_attached || return 0
+  # Sets the clean magic, which the kernel never writes: any attach, also by hand, then voids the baseline
+  # (drbdmeta.c, meta_apply_al; drbd_main.c, drbd_md_write).
+  drbdadm apply-al "$resource/0" < /dev/null
+  sync "$disk" "$meta"
+  superblock=$(digest "$meta" 0 512)
+  [ "$(field 60 4)" = 8374026b ] || return 0
+  sectors=$(written "$disk") || sectors=0
+  blockdev --flushbufs "$disk"
+  case $(blkid --probe --match-tag TYPE --output value "$disk") in
+    ext[234]) content="1024 1024 $(digest "$disk" 1024 1024)" ;;
+    xfs) content="0 512 $(digest "$disk" 0 512)" ;;
+    btrfs) content="65536 4096 $(digest "$disk" 65536 4096)" ;;
+    *) content= ;;
+  esac
+  baseline "$superblock $sectors $content"
+}
+
+unseal() { baseline ''; }
+
+# A disk that hangs must not block the unit.
+attempt() { timeout 20 /bin/sh "$0" "$1" "$resource" || true; }
+
+pair() { note; record "$(pair_line)"; unseal; unmark bypassed; }
+
+# Compares only the record, whatever the disk holds. The wipe that follows is no bypass.
 owns() {
   { is_recorded_disk && grep -q "^$(field 40 8) " "$pairing"; } || refuse "$meta is not recorded as the metadata of $disk"
+  unseal
 }
 
 # DRBD's bitmap lacks such writes, so only a full resync makes the replicas equal again.
@@ -50,6 +84,7 @@ note_mount() {
 check() {
   note_mount
   found=$(metadata_state)
+  [ "$found" != bypassed ] || mark bypassed
   [ "$found" = paired ] || refuse "not attaching $disk: the metadata device $meta is $found; see 'cairn status'"
   if [ -s "$pairing" ]; then note; else pair; fi
 }
@@ -60,17 +95,19 @@ up() {
   tries=0
   until [ -b "$disk" ] && [ -b "$meta" ] || [ "$tries" -ge 90 ]; do tries=$((tries + 1)); sleep 1; done
   check
-  /bin/sh @script@ up "$resource"
+  unseal
+  /bin/sh @script@ up "$resource" || { status=$?; attempt seal; exit "$status"; }
   [ ! -e "$pairing.blank" ] ||
     systemd-run --quiet --no-block --collect --description="Wait for the first data on $resource" -- \
       flock --nonblock --conflict-exit-code 0 "/run/cairn-$resource.watch" /bin/sh "$0" watch "$resource" ||
     unmark blank
 }
 
-# A disk that hangs must not keep the resource up.
 down() {
-  ! is_attached || timeout 20 /bin/sh "$0" note "$resource" || true
-  exec /bin/sh @script@ down "$resource"
+  is_attached || exec /bin/sh @script@ down "$resource"
+  attempt note
+  /bin/sh @script@ down "$resource"
+  attempt seal
 }
 
 zero_start() { dd if=/dev/zero of="$1" bs=1M count=1 oflag=direct conv=fsync,notrunc status=none; }
@@ -84,6 +121,7 @@ erase() {
   record "$(claim_line)"
   unmark blank
   unmark bypassed
+  unmark baseline
   zero_start "$meta"
 }
 
@@ -106,6 +144,6 @@ discard() {
 
 [ "$(readlink -m "$disk")" != "$(readlink -m "$meta")" ] || refuse "$meta is the backing disk itself"
 case $verb in
-  state | check | owns | up | down | note | watch | create | discard | erase | pair) "$verb" ;;
+  state | check | owns | up | down | note | seal | watch | create | discard | erase | pair) "$verb" ;;
   *) echo "unknown command: $verb" >&2; exit 64 ;;
 esac

@@ -44,6 +44,36 @@ field() { read_start "$meta" 4096 | od --address-radix=n --format=x1 --skip-byte
 pair_line() { printf '%s describes %s' "$(field 40 8)" "$(identity "$disk")"; }
 claim_line() { echo "writing $(blockdev --getsize64 "$meta") $(identity "$meta")"; }
 
+this_boot() { cat /proc/sys/kernel/random/boot_id; }
+
+# The sectors written or discarded since the device appeared (genhd.c, part_stat_show). Fails if not even reads are counted.
+written() (
+  read -r reads _ _ _ _ _ writes _ _ _ _ _ _ discards _ < "$(sysfs "$1")/stat" && [ "$reads" != 0 ] && echo $((writes + discards))
+)
+
+# digest DEVICE OFFSET BYTES; fails on an I/O error.
+digest() (
+  bytes=$(read_start "$1" 68K | od --address-radix=n --format=x1 --output-duplicates --skip-bytes="$2" --read-bytes="$3" | tr -d ' \n')
+  [ "${#bytes}" = $(($3 * 2)) ] && printf %s "$bytes" | sha256sum | cut -c 1-64
+)
+
+# Succeeds only on proof that the disk was written to, and not by DRBD, which writes its superblock at every attach
+# (drbd_nl.c, drbd_adm_attach). The baseline has only the boot ID, unless the resource was stopped cleanly.
+was_written_without_drbd() (
+  read -r boot superblock sectors offset length content 2> /dev/null < "$pairing.baseline" || exit 1
+  { ! is_attached && [ "$(field 8 8)" != 0000000000000004 ]; } || exit 1
+  # the disk is read before the metadata, in case DRBD attaches meanwhile
+  count=$(written "$disk") || count=0
+  { [ -n "$content" ] && now=$(digest "$disk" "$offset" "$length"); } || now=$content
+  if [ "$boot" != "$(this_boot)" ]; then
+    if [ "$count" != 0 ] && [ "$(written "$meta")" = 0 ]; then exit 0; fi
+    sectors=0
+  fi
+  { [ -n "$superblock" ] && [ "$superblock" = "$(digest "$meta" 0 512)" ]; } || exit 1
+  # a volume that is activated again counts from 0
+  [ "$now" != "$content" ] || { [ "$count" != 0 ] && [ "$count" != "$sectors" ]; }
+)
+
 # Prints absent, unreadable, blank, foreign, orphaned, bypassed or paired.
 metadata_state() {
   [ -b "$meta" ] || { echo absent; return; }
@@ -54,7 +84,8 @@ metadata_state() {
     :8374026[bc]) if is_attached; then echo paired; else echo foreign; fi ;;
     "$(field 40 8) describes "*:8374026[bc])
       if ! is_recorded_disk; then echo orphaned
-      elif [ -e "$pairing.bypassed" ]; then if begins_with_zeros "$disk"; then echo orphaned; else echo bypassed; fi
+      elif [ -e "$pairing.bypassed" ] || was_written_without_drbd; then
+        if begins_with_zeros "$disk"; then echo orphaned; else echo bypassed; fi
       elif is_attached || [ -e "$pairing.blank" ] || [ "$(field 8 8)" = 0000000000000004 ] || ! begins_with_zeros "$disk"; then echo paired
       else echo orphaned
       fi ;;

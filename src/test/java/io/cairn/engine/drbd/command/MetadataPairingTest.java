@@ -48,6 +48,58 @@ class MetadataPairingTest {
     echo 'echo attached' > attach
     """;
 
+  /** Fakes a boot, by a new ID and counters that begin at 0, and the kernel's metadata write. */
+  private static final String HISTORY =
+      """
+    sed -i 's,/proc/sys/kernel/random/boot_id,boot,; s,writes + discards,& - $(cat $1.zero),' script
+    reactivate() { awk '{ print $7 + $14 }' /sys/block/$(basename $(readlink $1))/stat > $1.zero; }
+    boot() { cat /proc/sys/kernel/random/uuid > boot; reactivate disk; reactivate meta; }
+    poke() { printf $3 | dd of=$1 bs=1 seek=$2 conv=fsync status=none; }
+    kernel() { poke meta 63 l; }
+    resize() { truncate --size $1 disk.img; losetup --set-capacity $(readlink disk); }
+    has() { resize 300M; promote; mkfs.$1 -q disk; run up; kernel; }
+    stop() { run seal; }
+    visit() { mount -o $1 disk at; touch at/file || true; umount at; }
+    dirty() { debugfs -w -R 'feature needs_recovery' disk; }
+    mkdir at
+    boot
+    """;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    has ext4; stop; visit rw                                    | bypassed
+    has ext4; stop; visit rw; run down; boot                    | bypassed
+    has xfs; visit rw; stop; visit rw; boot                     | bypassed
+    has btrfs; stop; visit rw; boot                             | bypassed
+    has ext4; dirty; stop; visit ro; boot                       | bypassed
+    has ext4; stop; e2fsck -fy disk                             | bypassed
+    use; stop; poke disk 5M x; refuses up; boot                 | bypassed
+    has ext4; dirty; boot; visit ro                             | bypassed
+    has ext4; mv attach a; refuses up; mv a attach; visit rw    | bypassed
+    has ext4; stop; visit rw; refuses up; fill disk zero        | orphaned
+    has ext4; stop; visit rw; refuses up; run pair              | paired attached
+    has ext4; stop; boot                                        | paired attached
+    has ext4; stop; reactivate disk; resize 310M                | paired attached
+    has ext4; dirty; stop; visit ro,noload; e2fsck -fn disk     | paired attached
+    has xfs; stop; visit ro,norecovery                          | paired attached
+    has btrfs; stop; visit ro,rescue=nologreplay                | paired attached
+    has ext4; stop; run up; visit rw; boot                      | paired attached
+    has ext4; stop; kernel; visit rw; boot                      | paired attached
+    has ext4; boot; kernel; visit rw                            | paired attached
+    has ext4; reactivate meta                                   | paired attached
+    has ext4; stop; run owns; wipefs --all disk                 | paired attached
+    has ext4; stop; ln -s /dev/full r0.pairing.baseline.new     | paired attached
+    has ext4; rm r0.pairing.baseline; boot                      | paired attached
+    run create; stop; fill disk zero                            | paired attached
+    """)
+  void refusesOnlyADiskThatWasWrittenToWithoutDrbd(
+      String change, String expected, @TempDir Path folder) throws IOException {
+    attachesOnlyTheDiskThatTheMetadataDescribes(HISTORY + change, expected, folder);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "wwid=a, wwid=a device/serial=b, paired",
