@@ -73,6 +73,7 @@ class NotifyEngineTest {
             each_workload() {
               :
             }
+            # check_condition LAYER SEVERITY EVENT TITLE RECOVERY-EVENT RECOVERY-TITLE SCRIPT SECONDS
             """);
   }
 

@@ -365,12 +365,8 @@ class WatcherTest {
 
   @Test
   void noPoolIsReadWhileIoIsSuspended() throws IOException {
-    assertThat(
-            run(
-                MANUAL,
-                "db1",
-                "alone Primary s---d-; pass 40; grep -v 'is-active cairn-primary' /tools/calls 2> /dev/null"))
-        .isEmpty();
+    assertThat(run(MANUAL, "db1", "alone Primary s---d-; pass 40; sort -u /tools/calls"))
+        .isEqualTo("systemctl is-active cairn-primary-r0.service\n");
   }
 
   @Test
