@@ -8,34 +8,46 @@ import io.cairn.graph.name.LayerName;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The GlusterFS volumes in which {@code apply} may replace a brick that has the only copy of some
+ * The DRBD resources and GlusterFS volumes whose lost copy may be rebuilt from one that lacks
  * writes.
  */
-public record AcceptedLoss(List<String> volumes) {
+public record AcceptedLoss(List<String> names) {
   static final AcceptedLoss NONE = new AcceptedLoss(List.of());
 
   public AcceptedLoss {
-    volumes = List.copyOf(volumes);
+    names = List.copyOf(names);
   }
 
-  /** Refuses any other layer: for a DRBD resource, the name would switch safety checks off. */
   Set<LayerName> in(Cluster cluster) {
-    return volumes.stream().map(name -> layer(name, cluster)).collect(Collectors.toSet());
+    return names.stream()
+        .flatMap(name -> layers(name, cluster).stream())
+        .map(Layer::name)
+        .collect(Collectors.toSet());
   }
 
-  private static LayerName layer(String name, Cluster cluster) {
-    return cluster.bottomUp().stream()
-        .filter(
-            layer -> layer instanceof GlusterVolume volume && volume.volume().text().equals(name))
-        .map(Layer::name)
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new UserException(
-                    "--accept-data-loss: "
-                        + name
-                        + " is not a GlusterFS volume. Nothing was changed."));
+  /** As for {@code cairn failover}, a layer stands for the DRBD resources below it. */
+  private static List<Layer> layers(String name, Cluster cluster) {
+    List<Layer> layers =
+        Stream.concat(
+                cluster.bottomUp().stream()
+                    .filter(
+                        layer ->
+                            layer instanceof GlusterVolume volume
+                                && volume.volume().text().equals(name)),
+                cluster.bottomUp().stream()
+                    .filter(layer -> layer.name().text().equals(name))
+                    .flatMap(layer -> cluster.downFrom(layer).stream())
+                    .filter(Layer.Drbd.class::isInstance))
+            .toList();
+    if (layers.isEmpty()) {
+      throw new UserException(
+          "--accept-data-loss: "
+              + name
+              + " is not a GlusterFS volume, a DRBD resource or a layer over one. Nothing was changed.");
+    }
+    return layers;
   }
 }

@@ -61,7 +61,7 @@ public record ApplyCluster(Invocation invocation, AcceptedLoss loss, boolean may
         session.connection().allowDowngrade();
       }
       selection = part.apply(session.cluster());
-      Context before = session.connection().survey(loss.in(session.cluster()));
+      Context before = session.connection().survey().acceptingLoss(loss.in(session.cluster()));
       session.expect(() -> List.of(ApplyOutcomes.storePlan(invocation.source().text(), before)));
       FenceCredentials approval = new FenceCredentials(session, before, approver.apply(session));
       Apply.Outcome outcome = Apply.run(session.connection(), before, selection, approval);

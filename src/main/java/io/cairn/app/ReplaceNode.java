@@ -23,10 +23,10 @@ public record ReplaceNode(Invocation invocation, String node, boolean isDryRun) 
    *
    * @param recreate the node's name, as consent that its unreplicated layers are recreated empty
    */
-  public Result server(String recreate) {
+  public Result server(String recreate, AcceptedLoss loss) {
     try (Session session = invocation.open("cairn replace " + node, isDryRun)) {
       NodeName named = session.node(node);
-      Context context = session.survey();
+      Context context = session.survey().acceptingLoss(loss.in(session.cluster()));
       return switch (NodeReplacement.plan(context, named)) {
         case Refusal(var why, var correction) -> throw UserException.refused(why, correction);
         case NodeReplacement.Feasibility.Refused(var planned) ->

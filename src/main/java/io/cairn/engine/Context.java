@@ -34,6 +34,7 @@ public final class Context {
   private final Observed observed;
   private final Engines engines;
   private final Set<LayerName> allowedDestruction;
+  private final Set<LayerName> acceptedLoss;
   private final Purpose purpose;
   private final Memoized derived = new Memoized();
 
@@ -45,7 +46,7 @@ public final class Context {
 
   public Context(
       Cluster cluster, Observed observed, Engines engines, Set<LayerName> allowedDestruction) {
-    this(cluster, observed, engines, allowedDestruction, Purpose.ORDINARY);
+    this(cluster, observed, engines, allowedDestruction, Set.of(), Purpose.ORDINARY);
   }
 
   private Context(
@@ -53,7 +54,9 @@ public final class Context {
       Observed observed,
       Engines engines,
       Set<LayerName> allowedDestruction,
+      Set<LayerName> acceptedLoss,
       Purpose purpose) {
+    this.acceptedLoss = Set.copyOf(acceptedLoss);
     this.purpose = purpose;
     this.cluster = cluster;
     this.observed = observed;
@@ -66,7 +69,7 @@ public final class Context {
 
   /** The context for planning a {@link HandOver}. */
   public Context adopting() {
-    return new Context(cluster, observed, engines, Set.of(), Purpose.ADOPTING);
+    return new Context(cluster, observed, engines, Set.of(), acceptedLoss, Purpose.ADOPTING);
   }
 
   /**
@@ -78,7 +81,7 @@ public final class Context {
 
   /** The context for starting layers after a restore. */
   public Context restoring() {
-    return new Context(cluster, observed, engines, Set.of(), Purpose.RESTORING);
+    return new Context(cluster, observed, engines, Set.of(), acceptedLoss, Purpose.RESTORING);
   }
 
   /**
@@ -124,6 +127,23 @@ public final class Context {
   public boolean mayDestroy(Layer layer) {
     return allowedDestruction.contains(layer.name())
         || cluster.neededLayers(layer).stream().anyMatch(this::mayDestroy);
+  }
+
+  /** The context in which these layers may be rebuilt from a copy that lacks writes. */
+  public Context acceptingLoss(Set<LayerName> layers) {
+    return new Context(cluster, observed, engines, allowedDestruction, layers, purpose);
+  }
+
+  /**
+   * A later survey of the same command, with its purpose and the loss that the user has accepted.
+   */
+  public Context continuedBy(Context later) {
+    return (isRestoring() ? later.restoring() : later).acceptingLoss(acceptedLoss);
+  }
+
+  /** Whether the user has given up the writes that only a lost copy of the layer has. */
+  public boolean acceptsLoss(Layer layer) {
+    return acceptedLoss.contains(layer.name()) || mayDestroy(layer);
   }
 
   /** A value derived from this context, the same on every call; each engine uses its own types. */

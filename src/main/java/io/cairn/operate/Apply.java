@@ -94,12 +94,12 @@ public final class Apply {
       return new Outcome.NothingToDo(planned);
     }
     return approver.approves(planned)
-        ? run(site, planned, approver, observed.isRestoring())
+        ? run(site, planned, approver, observed)
         : new Outcome.Declined();
   }
 
   private static Outcome run(
-      ClusterConnection site, Planner.Result planned, Approver approver, boolean isRestoring) {
+      ClusterConnection site, Planner.Result planned, Approver approver, Context first) {
     Plan plan = planned.plan();
     Set<String> approved = new HashSet<>();
     int steps = 0;
@@ -112,9 +112,7 @@ public final class Apply {
             ? new Outcome.Stopped(report)
             : new Outcome.Failed(report);
       }
-      Context surveyed = site.survey();
-      Planner.Result after =
-          Planner.plan(isRestoring ? surveyed.restoring() : surveyed, planned.selection());
+      Planner.Result after = Planner.plan(first.continuedBy(site.survey()), planned.selection());
       if (!after.isRefused() && after.plan().isEmpty()) {
         return new Outcome.Applied(steps, after);
       }

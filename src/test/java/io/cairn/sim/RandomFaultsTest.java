@@ -70,6 +70,7 @@ final class RandomFaultsTest {
             scenario.breakThings(Faults.some(scenario.world().chance(), 100));
             scenario.apply();
             scenario.apply();
+            scenario.acceptLoss();
             scenario.mustSettle();
             scenario.mustBeWhole();
           }

@@ -62,6 +62,7 @@ final class RandomScenario {
       }
       case Change.Replaces(_, var node, var disk) -> {
         scenario.replaceDisk(node, disk);
+        scenario.acceptLoss();
         settle(WHILE_IT_CHANGES);
       }
       case Change.Destroys(var after, var layer) -> {

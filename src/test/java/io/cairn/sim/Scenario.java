@@ -41,6 +41,7 @@ final class Scenario implements AutoCloseable {
 
   private final long seed;
   private Cluster cluster;
+  private Set<LayerName> acceptedLoss = Set.of();
   private Engines engines;
   private final World world;
   private final List<String> transcript = new ArrayList<>();
@@ -144,6 +145,11 @@ final class Scenario implements AutoCloseable {
     return applyAfter(_ -> {});
   }
 
+  /** From now on, a replica is also rebuilt from one that is not in use, as after a power cut. */
+  void acceptLoss() {
+    acceptedLoss = cluster.layers().keySet();
+  }
+
   /** Applies; that happens after the plan was made and before it runs. */
   Object applyAfter(Consumer<World> event) {
     return run(
@@ -151,7 +157,7 @@ final class Scenario implements AutoCloseable {
         site ->
             Apply.run(
                 site,
-                site.survey(),
+                site.survey().acceptingLoss(acceptedLoss),
                 planned -> {
                   written.add(planned.toString());
                   event.accept(world);

@@ -136,6 +136,8 @@ final class SimulatedClusterTest {
     try (Scenario scenario = Example.world(1)) {
       scenario.apply();
       scenario.world().replace(scenario.world().server("node1"));
+      assertThat(scenario.apply()).isInstanceOf(Apply.Outcome.Refused.class);
+      scenario.acceptLoss();
       assertThat(scenario.apply()).isInstanceOf(Apply.Outcome.Applied.class);
       assertThat(scenario.apply()).isInstanceOf(Apply.Outcome.NothingToDo.class);
       scenario.mustBeWhole();

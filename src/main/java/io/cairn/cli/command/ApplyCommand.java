@@ -46,9 +46,9 @@ public final class ApplyCommand implements Callable<Integer> {
 
   @Option(
       names = "--accept-data-loss",
-      paramLabel = "VOLUME",
+      paramLabel = "LAYER",
       description =
-          "replace an unreachable brick of this GlusterFS volume: the writes that only that brick has are lost")
+          "rebuild a lost replica of this DRBD resource, or an unreachable brick of this GlusterFS volume: the writes that only it had are lost")
   private List<String> lossy = new ArrayList<>();
 
   @Option(

@@ -1,8 +1,11 @@
 package io.cairn.cli.command;
 
+import io.cairn.app.AcceptedLoss;
 import io.cairn.app.ReplaceNode;
 import io.cairn.cli.option.ChangeOptions;
 import io.cairn.cli.terminal.ExitCode;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -55,12 +58,20 @@ public final class ReplaceCommand implements Callable<Integer> {
       description = "consent to recreate this node's unreplicated layers, empty")
   private String anew = "";
 
+  @Option(
+      names = "--accept-data-loss",
+      paramLabel = "LAYER",
+      description =
+          "rebuild this DRBD resource from a replica that is not known to be current: the writes that only the old server had are lost")
+  private List<String> lossy = new ArrayList<>();
+
   @Option(names = "--dry-run", description = "change nothing; show the steps")
   private boolean dry;
 
   @Override
   public Integer call() {
     ReplaceNode replace = new ReplaceNode(cluster.invocation(), node, dry);
-    return ExitCode.of(group == null ? replace.server(anew) : replace.cacheDevice(group));
+    return ExitCode.of(
+        group == null ? replace.server(anew, new AcceptedLoss(lossy)) : replace.cacheDevice(group));
   }
 }

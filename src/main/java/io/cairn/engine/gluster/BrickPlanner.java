@@ -127,7 +127,7 @@ record BrickPlanner(GlusterVolume layer, Context context, NodeName coordinator, 
   // the entries listed for a brick are those that other bricks still need from it
   private Guard hasNothingAlone(String brick) {
     String ifUnreachable =
-        seen.mayHaveOnlyCopy(brick, layer) && !context.mayDestroy(layer)
+        seen.mayHaveOnlyCopy(brick, layer) && !context.acceptsLoss(layer)
             ? "echo 'the brick is down: start it, or apply with --accept-data-loss %s'; exit 1"
                 .formatted(layer.volume())
             : ":";

@@ -84,7 +84,7 @@ record VolumeRules(GlusterVolume layer, Context context) {
       return Optional.empty();
     }
     return Optional.of(
-        (context.mayDestroy(layer)
+        (context.acceptsLoss(layer)
                 ? Finding.warning(Code.GL_REPLACES_UNREACHABLE)
                 : Finding.error(Code.GL_REPLACES_UNREACHABLE))
             .at(Location.of(layer.volume()))

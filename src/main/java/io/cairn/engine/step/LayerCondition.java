@@ -32,6 +32,7 @@ public enum LayerCondition {
   UP_TO_DATE("%s up to date on %s"),
   SHARED_SECRET("secret of %s on %s"),
   METADATA("metadata of %s on %s"),
+  SOURCE_PROVED("%s known to be current on %s"),
   DISCONNECTED("%s disconnected on %s"),
 
   // filesystem

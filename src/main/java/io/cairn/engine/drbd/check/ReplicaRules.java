@@ -9,7 +9,6 @@ import io.cairn.engine.drbd.plan.ReplicaRebuild;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.plan.SplitBrain;
 import io.cairn.engine.drbd.state.DrbdPaths;
-import io.cairn.engine.drbd.state.GenerationIds;
 import io.cairn.engine.drbd.state.ProcDrbd;
 import io.cairn.engine.drbd.state.Role;
 import io.cairn.graph.name.NodeName;
@@ -62,14 +61,14 @@ public record ReplicaRules(ResourceView view, Context context) {
         : "";
   }
 
-  /** An error, so that no plan promotes this replica, or rebuilds the other one from it. */
+  /** An error, so that no plan promotes this replica. A rebuild has its own rule. */
   private Optional<Finding> unproved(ResourceView.OnNode on, ProcDrbd.Minor minor) {
     if (!minor.isUpToDate()
         || !minor.disk().peer().isDetached()
         || minor.isPrimary()
         || minor.role().peer() == Role.PRIMARY
         || view.wasLastPrimary(on)
-        || replacesPrimarysDisk(on)
+        || ReplicaRebuild.of(view).isPresent()
         || context.mayDestroy(view.declared())) {
       return Optional.empty();
     }
@@ -92,17 +91,6 @@ public record ReplicaRules(ResourceView view, Context context) {
       return DrbdCommands.adjust(view.declared()).toShell();
     }
     return "drbdadm attach " + view.name();
-  }
-
-  /** A diskless primary has written to this replica, and now has a blank disk. */
-  private boolean replacesPrimarysDisk(ResourceView.OnNode on) {
-    return ReplicaRebuild.of(view).isPresent()
-        && on.known().mark().isEmpty()
-        && on.ids().filter(GenerationIds::tracksChanges).isPresent()
-        && on.minor()
-            .flatMap(ProcDrbd.Minor::outOfSync)
-            .filter(size -> size.bytes() > 0)
-            .isPresent();
   }
 
   public boolean awaitsFencing(ResourceView.OnNode on) {

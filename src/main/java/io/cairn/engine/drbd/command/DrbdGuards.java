@@ -185,6 +185,10 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
     return inState("the resource is primary here", "*' ro:Primary/'*");
   }
 
+  public Guard hasPrimary() {
+    return inState("this node or its peer is primary", "*Primary*");
+  }
+
   public Guard isSecondary() {
     return inState("the resource is secondary here", "*' ro:Secondary/'*");
   }

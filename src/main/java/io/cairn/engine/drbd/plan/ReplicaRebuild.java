@@ -96,6 +96,7 @@ public record ReplicaRebuild(ResourceView view, ResourceView.OnNode from, Resour
           DeclaredResources.isPartOfStack(view.declared(), context)
               ? oneOfThree()
               : oneReplicaOnly());
+      new RebuildSource(this, context).refusal().ifPresent(findings::add);
     } else if (!view.seen().stream().allMatch(view::isBroughtUp)) {
       findings.add(noGoodReplica());
     }

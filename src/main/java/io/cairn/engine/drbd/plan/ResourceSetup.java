@@ -77,10 +77,14 @@ final class ResourceSetup {
                 false;
           };
       if (isToBeMade) {
-        steps.add(
+        Step create =
             external(on.node())
                 .map(it -> createExternal(on, it))
-                .orElseGet(() -> createMetadata(on)));
+                .orElseGet(() -> createMetadata(on));
+        steps.addAll(
+            ReplicaRebuild.of(view)
+                .map(rebuild -> new RebuildSource(rebuild, context).guarding(create))
+                .orElse(List.of(create)));
       }
       if (on.known().disk().metadata() instanceof Metadata.ToInsert) {
         steps.addAll(new StackedResourceInsertion(view, context).steps());

@@ -11,9 +11,11 @@ import io.cairn.engine.drbd.DrbdEngineTest;
 import io.cairn.engine.drbd.Nodes;
 import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** One copy is left: the other node, or its disk, was replaced. */
@@ -25,6 +27,10 @@ class ReplicaRebuildTest {
 
   private static List<String> ids(Stack stack) {
     return Stack.ids(ENGINE.plan(stack.context()));
+  }
+
+  private static List<String> idsWithLoss(Stack stack) {
+    return Stack.ids(ENGINE.plan(stack.context().acceptingLoss(Set.of(new LayerName("r0")))));
   }
 
   private static List<String> codes(Stack stack) {
@@ -44,12 +50,12 @@ class ReplicaRebuildTest {
         .as("the node that is left is only waited on")
         .filteredOn(step -> step.node().equals(N1))
         .extracting(Step::id)
-        .containsExactly("r0/connect@n1", "r0/mark@n1");
+        .containsExactly("r0/prove-source@n1", "r0/connect@n1", "r0/mark@n1");
     assertThat(codes(stack)).containsExactly("DRBD-27");
   }
 
   @Test
-  void startsAtOnceWhereTheOnlyCopyIs() {
+  void rebuildsFromASecondaryOnlyWithConsentAndThenStartsAtOnce() {
     Stack stack = replaced();
     stack
         .node("n1")
@@ -57,7 +63,9 @@ class ReplicaRebuildTest {
             DrbdFacts.PROC_PROBE,
             Nodes.proc("cs:WFConnection ro:Secondary/Unknown ds:UpToDate/DUnknown"))
         .reply("drbd:r0", Nodes.resource(SAME));
-    assertThat(ids(stack))
+    assertThat(codes(stack)).contains("DRBD-51");
+    assertThat(ids(stack)).noneMatch(id -> id.startsWith("r0/"));
+    assertThat(idsWithLoss(stack))
         .contains("r0/promote@n1", "r0/await-sync@n2")
         .noneMatch(id -> id.startsWith("r0/catch-up"));
   }
@@ -90,7 +98,7 @@ class ReplicaRebuildTest {
             Nodes.proc("cs:StandAlone ro:Secondary/Unknown ds:Diskless/DUnknown"))
         .reply("drbd:r0", Nodes.resource(SAME).replace(up + "active", up + "failed"));
     assertThat(codes(stack)).doesNotContain("DRBD-18");
-    assertThat(ids(stack)).contains("r0/up@n1");
+    assertThat(idsWithLoss(stack)).contains("r0/up@n1");
     stack.node("n1").reply("drbd:r0", Nodes.resource(SAME));
     assertThat(codes(stack)).as("DRBD has let go of its disk").contains("DRBD-18");
   }
