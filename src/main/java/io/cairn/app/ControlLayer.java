@@ -8,6 +8,7 @@ import io.cairn.app.session.Session;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.AdminStates;
 import io.cairn.engine.Context;
+import io.cairn.engine.OmittedLayers;
 import io.cairn.engine.address.AddressMove;
 import io.cairn.engine.fact.AdminState;
 import io.cairn.engine.pacemaker.PacemakerOperations;
@@ -28,6 +29,7 @@ public record ControlLayer(Invocation invocation, String name, boolean isDryRun)
   }
 
   private Result stop(Session session, LayerControl control) {
+    requireNoOmittedLayer(control);
     Plan mark = control.markStopped(Invocation.user());
     Plan whole = mark.then(control.stop());
     if (isDryRun) {
@@ -61,6 +63,7 @@ public record ControlLayer(Invocation invocation, String name, boolean isDryRun)
         "restart",
         (session, control) -> {
           control.layers().forEach(each -> requireUnmarked(each, control.context()));
+          requireNoOmittedLayer(control);
           if (control.activeNodes().isEmpty()) {
             throw UserException.refused(
                 "the storage of " + name + " is active on no node that answers.",
@@ -200,6 +203,13 @@ public record ControlLayer(Invocation invocation, String name, boolean isDryRun)
       throw UserException.refused(
           "the cluster manager does not have the resource agents of this version of Cairn.",
           "Run 'cairn apply' first.");
+    }
+  }
+
+  private static void requireNoOmittedLayer(LayerControl control) {
+    Optional<String> why = OmittedLayers.obstacle(control.layers(), control.context());
+    if (why.isPresent()) {
+      throw UserException.refused(why.get(), OmittedLayers.CORRECTION);
     }
   }
 

@@ -6,10 +6,13 @@ import io.cairn.diagnostic.Location;
 import io.cairn.engine.fact.InstalledUnit;
 import io.cairn.engine.fact.InstalledUnit.Kind;
 import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +25,9 @@ import java.util.stream.Stream;
  * layers carries their entries over from the node's file, with {@link KeptEntries}.
  */
 public record OmittedLayers(List<InstalledUnit> units) {
+  public static final String CORRECTION =
+      "Declare the layer again; then keep it, or remove it with 'cairn destroy'.";
+
   public OmittedLayers {
     units = List.copyOf(units);
   }
@@ -107,11 +113,56 @@ public record OmittedLayers(List<InstalledUnit> units) {
         units.stream().filter(unit -> unit.resource().equals(Optional.of(resource))).toList());
   }
 
+  /** The omitted units that need one of these layers, and would stop with it. */
+  public Stream<InstalledUnit> needing(Collection<? extends Layer> layers, Cluster cluster) {
+    return units.stream()
+        .filter(
+            unit ->
+                layers.stream()
+                    .flatMap(layer -> Units.active(layer, cluster).stream())
+                    .anyMatch(unit.requires()::contains));
+  }
+
+  /** Why a command may not stop these layers, or replace their data. */
+  public static Optional<String> obstacle(Collection<? extends Layer> layers, Context context) {
+    return onAnyNode(context)
+        .needing(layers, context.cluster())
+        .findFirst()
+        .map(
+            unit -> "that would interrupt " + unit.words() + ", which is not in the cluster file.");
+  }
+
+  /** The error for a plan that stops an active layer below an omitted one. */
+  public static Optional<Finding> stoppedBy(List<Step> steps, Context context) {
+    Cluster cluster = context.cluster();
+    return steps.stream()
+        .filter(step -> !on(step.node(), context).units().isEmpty())
+        .flatMap(
+            step ->
+                on(step.node(), context)
+                    .needing(
+                        cluster.bottomUpOn(step.node()).stream()
+                            .filter(
+                                layer ->
+                                    step.provides()
+                                            .contains(Condition.stopped(layer.name(), step.node()))
+                                        && context.activeOn(layer).contains(step.node()))
+                            .toList(),
+                        cluster)
+                    .map(
+                        unit ->
+                            refusal(
+                                step.node(),
+                                unit,
+                                "A step would stop a layer that it needs: " + step.intent() + ".")))
+        .findFirst();
+  }
+
   /** The error for an omitted layer whose configuration cannot be carried over. */
   public static Finding refusal(NodeName node, InstalledUnit unit, String why) {
     return Finding.error(Code.NODE_OMISSION_REFUSED)
         .at(Location.of(node))
         .saw(unit.words(), "that layer in the cluster file")
-        .because(why, "Declare the layer again; then keep it, or remove it with 'cairn destroy'.");
+        .because(why, CORRECTION);
   }
 }

@@ -1,6 +1,7 @@
 package io.cairn.operate;
 
 import io.cairn.engine.Context;
+import io.cairn.engine.OmittedLayers;
 import io.cairn.engine.StoredBackup;
 import io.cairn.engine.backup.BackupOperations;
 import io.cairn.engine.machine.DiskListRules;
@@ -97,6 +98,11 @@ public final class InPlaceRestore {
           layer instanceof Layer.Machine vm
               ? new DiskListRules(vm, context).refusalToOverwrite()
               : Optional.empty();
+      refusal =
+          refusal.or(
+              () ->
+                  OmittedLayers.obstacle(context.cluster().upFrom(layer), context)
+                      .map(why -> why + " " + OmittedLayers.CORRECTION));
       if (refusal.isPresent()) {
         return refusal.map(Feasibility.Refused::new);
       }

@@ -107,7 +107,11 @@ public final class Recovery {
               upper.addAll(cluster.upFrom(resource));
             }
           });
-      upper.removeAll(splits.keySet());
+      for (Layer.Drbd resource : splits.keySet()) {
+        if (upper.remove(resource)) {
+          plan = plan.then(new OmittedUnits(resource, context).stop(node));
+        }
+      }
       plan =
           plan.then(
               ResourceRelocation.stops(

@@ -177,6 +177,7 @@ public final class Snapshots {
     return (toGo.isEmpty() ? Optional.<Answer>empty() : unknown(layer, name))
         .or(() -> obstacle(toGo.stream(), volume -> volume.toRollBack(name)))
         .or(set::cannotStop)
+        .or(set::hasOmittedLayers)
         .or(set::hasClients)
         .orElseGet(() -> set.rollBack(name));
   }

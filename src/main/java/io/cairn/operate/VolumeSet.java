@@ -3,6 +3,7 @@ package io.cairn.operate;
 import io.cairn.engine.Context;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
+import io.cairn.engine.OmittedLayers;
 import io.cairn.engine.Quiescable;
 import io.cairn.engine.QuiesceHooks;
 import io.cairn.engine.drbd.DrbdEngine;
@@ -162,6 +163,11 @@ record VolumeSet(SnapshotTarget.Volumes volumes, Context context) {
                 new Refusal(
                     group.name() + " is over it, and Cairn cannot stop that layer.",
                     "Restore a volume higher in the stack."));
+  }
+
+  Optional<Answer> hasOmittedLayers() {
+    return OmittedLayers.obstacle(over(), context)
+        .map(why -> new Refusal(why, OmittedLayers.CORRECTION));
   }
 
   /** Refuses while a client has cached blocks of the volumes. */

@@ -11,10 +11,12 @@ import io.cairn.engine.OmittedLayers;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Failover;
 import io.cairn.operate.Destroy;
+import io.cairn.operate.InPlaceRestore;
 import io.cairn.operate.Move;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -238,5 +240,24 @@ final class OmissionTest {
     assertThat(OmittedLayers.onAnyNode(nodes.seenWith(moved.cluster().orElseThrow())).units())
         .isEmpty();
     assertThat(errors(nodes.seenWith(otherUnit.cluster().orElseThrow()))).contains("NODE-41");
+  }
+
+  @Test
+  void nothingStopsOrRestoresTheStorageOfAnOmittedLayer(@TempDir Path scratch) throws Exception {
+    ClusterTree file = file("database/applied");
+    Context context =
+        applied("database/applied", file, scratch)
+            .seenWith(file.withoutLayer("db").cluster().orElseThrow());
+    Layer data = context.cluster().layer(new LayerName("data"));
+
+    assertThat(
+            OmittedLayers.stoppedBy(context.stop(data, new NodeName("db1")), context)
+                .map(Finding::code))
+        .contains("NODE-41");
+    assertThat(OmittedLayers.stoppedBy(context.stop(data, new NodeName("db2")), context)).isEmpty();
+    assertThat(InPlaceRestore.of(data, "latest", context, List::of))
+        .isInstanceOfSatisfying(
+            InPlaceRestore.Feasibility.Refused.class,
+            refused -> assertThat(refused.why()).contains("postgresql.service"));
   }
 }
