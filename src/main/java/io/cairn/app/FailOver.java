@@ -4,13 +4,17 @@ import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
+import io.cairn.diagnostic.Finding;
+import io.cairn.engine.Context;
 import io.cairn.engine.export.LostWrites;
+import io.cairn.engine.pacemaker.WitnessBlock;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.operate.ManualFailover;
 import io.cairn.operate.Refusal;
+import io.cairn.plan.Plan;
 import io.cairn.view.terminal.Prose;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +42,8 @@ public record FailOver(
         return address.get();
       }
       Cluster cluster = session.cluster();
-      return switch (plan(session)) {
+      Context context = session.emergencySurvey(List.of(session.layer(layer)));
+      return switch (plan(session, context)) {
         case ManualFailover.Feasibility.AlreadyThere(var base, var there) ->
             new MovePreview.AlreadyThere(cluster, base.name(), there);
         case Refusal(var why, var correction) ->
@@ -51,7 +56,7 @@ public record FailOver(
                 takeover.base().name(),
                 takeover.to(),
                 Stream.concat(takeover.grounds().stream(), takeover.doubts().stream()).toList(),
-                takeover.plan());
+                block(takeover, context).then(takeover.plan()));
       };
     }
   }
@@ -64,20 +69,36 @@ public record FailOver(
       if (address.isPresent()) {
         return address.get();
       }
-      return switch (plan(session)) {
+      Context context = session.emergencySurvey(List.of(session.layer(layer)));
+      return switch (plan(session, context)) {
         case ManualFailover.Feasibility.AlreadyThere(var base, var there) -> {
           session.say(new MovePreview.AlreadyThere(session.cluster(), base.name(), there).text());
-          yield Result.DONE;
+          yield restoreBlock(session, context);
         }
         case Refusal(var why, var correction) -> throw UserException.refused(why, correction);
         case ManualFailover.Feasibility.NoProof(var other, var life) ->
             throw UserException.refused(noProof(other, life), powerOff(other));
-        case ManualFailover.Feasibility.Possible takeover -> takeOver(session, takeover, begun);
+        case ManualFailover.Feasibility.Possible takeover ->
+            takeOver(session, takeover, block(takeover, context), begun);
       };
     }
   }
 
-  private ManualFailover.Feasibility plan(Session session) {
+  private static Result restoreBlock(Session session, Context context) {
+    WitnessBlock block = new WitnessBlock(context);
+    List<Finding> missing = block.findings().toList();
+    if (!missing.isEmpty() && block.steps().isEmpty()) {
+      session.reporter().findings(missing);
+      return Result.ATTENTION;
+    }
+    return Result.of(RejoinNode.updateWitness(session, context));
+  }
+
+  private static Plan block(ManualFailover.Feasibility.Possible takeover, Context context) {
+    return Plan.of(new WitnessBlock(context).block(takeover.toBlock()));
+  }
+
+  private ManualFailover.Feasibility plan(Session session, Context context) {
     Layer wanted = session.layer(layer);
     NodeName to = session.node(node);
     ManualFailover.Word word =
@@ -87,8 +108,7 @@ public record FailOver(
                 .flatMap(
                     name -> session.cluster().mobility(session.layer(name)).resource().stream())
                 .collect(Collectors.toSet()));
-    return ManualFailover.plan(
-        session.connection(), session.emergencySurvey(List.of(wanted)), wanted, to, word);
+    return ManualFailover.plan(session.connection(), context, wanted, to, word);
   }
 
   private static String noProof(NodeName other, List<String> signsOfLife) {
@@ -101,7 +121,7 @@ public record FailOver(
   }
 
   private Result takeOver(
-      Session session, ManualFailover.Feasibility.Possible takeover, long begun) {
+      Session session, ManualFailover.Feasibility.Possible takeover, Plan block, long begun) {
     session.say(
         names(takeover) + (takeover.dead().size() == 1 ? " counts" : " count") + " as dead:");
     takeover.grounds().forEach(ground -> session.say("  - " + ground));
@@ -115,8 +135,16 @@ public record FailOver(
           group.names()
               + " are taken over together. If one was disconnected while another still replicated, their data is from different points in time.");
     }
-    session.show(takeover.plan());
+    session.show(block.then(takeover.plan()));
     invocation.requireAgreement("Take over? Only 'yes' is accepted:", "yes");
+    // a run of its own: a witness that fails must not end the failover
+    if (!takeover.toBlock().isEmpty() && (block.isEmpty() || !session.run(block))) {
+      session
+          .reporter()
+          .warn(
+              "the witness does not block %s, and the failover continues without that. Keep that node off unless it can reach %s. When the witness works, repeat this command."
+                  .formatted(takeover.toBlock().getFirst(), takeover.to()));
+    }
     if (!session.run(takeover.plan())) {
       return Result.FAILED;
     }

@@ -8,6 +8,7 @@ import io.cairn.app.session.Session;
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.plan.SplitBrain;
 import io.cairn.engine.export.LostWrites;
+import io.cairn.engine.pacemaker.WitnessBlock;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;
@@ -67,11 +68,17 @@ public record ResolveSplitBrain(
                 each.equals(toName.getFirst()) ? () -> session.show(plan) : () -> {},
                 invocation.frontend().approver());
       }
-      return session.run(
-          plan,
-          splits.keySet().stream()
-              .map(each -> each.name() + " has the data of " + survivor + " on both nodes.")
-              .collect(Collectors.joining("\n")));
+      Result result =
+          session.run(
+              plan,
+              splits.keySet().stream()
+                  .map(each -> each.name() + " has the data of " + survivor + " on both nodes.")
+                  .collect(Collectors.joining("\n")));
+      boolean hasBlock =
+          session.cluster().nodesOf(resource).stream().anyMatch(new WitnessBlock(context)::blocks);
+      return result == Result.DONE && hasBlock
+          ? Result.of(RejoinNode.updateWitness(session, session.connection().quickSurvey()))
+          : result;
     }
   }
 

@@ -205,6 +205,7 @@ public enum Code implements MessageCode {
   HA_FENCED_REPLICA("HA-07", MANUAL, "A replica may not take over yet"),
   HA_NODE_IDS_CHANGE("HA-08", POSSIBLE, "Corosync node IDs would change"),
   HA_WITNESS_DISCONNECTED("HA-09", POSSIBLE, "The witness is not connected"),
+  HA_WITNESS_BLOCKS_NODE("HA-09", PREVENTED, "The witness blocks a node"),
   HA_RUNS_NOWHERE("HA-10", POSSIBLE, "A resource runs on no node"),
   HA_SOFTDOG("HA-11", POSSIBLE, "The watchdog is only software"),
   HA_LINK_DOWN("HA-12", POSSIBLE, "A Corosync link is down"),
@@ -224,6 +225,8 @@ public enum Code implements MessageCode {
   HA_PINNED("HA-26", MANUAL, "A manual move or ban has left a constraint"),
   HA_FOREIGN_CLUSTER("HA-27", MANUAL, "The node is in another Corosync or Pacemaker cluster"),
 
+  HA_OVERRULED_NODE("HA-28", POSSIBLE, "A failed node could start with its old data"),
+  HA_FAILBACK_WITHHELD("HA-29", POSSIBLE, "A failback is withheld"),
   KVM_RUNS_TWICE("KVM-01", POSSIBLE, "Virtual machine runs on two nodes"),
   KVM_DISK_NOT_BLANK("KVM-02", POSSIBLE, "Disk of a virtual machine contains other data"),
   KVM_IMAGE_NOT_FOUND("KVM-03", POSSIBLE, "Image of a virtual machine not found"),
@@ -362,6 +365,7 @@ public enum Code implements MessageCode {
       "NODE-41", POSSIBLE, "The cluster file omits a layer that a plan would break"),
   NODE_NEWER_SCRIPTS("NODE-42", POSSIBLE, "A later version of Cairn has set up the nodes"),
   NODE_DOWNGRADE("NODE-43", POSSIBLE, "The plan would downgrade the node scripts"),
+  NODE_OMITTED_LAYER_DOWN("NODE-44", POSSIBLE, "A layer that the cluster file omits does not run"),
 
   NOTIFY_NOT_WATCHING("NOTIFY-01", POSSIBLE, "The watcher for alerts is not running"),
   NOTIFY_UNDELIVERED("NOTIFY-02", POSSIBLE, "Alerts cannot be delivered"),

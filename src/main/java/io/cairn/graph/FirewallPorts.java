@@ -96,7 +96,8 @@ public record FirewallPorts(
     return new FirewallPorts(what, transport, first, last, from);
   }
 
-  private static Stream<IpAddress> addresses(Node node, Cluster cluster) {
+  /** All declared addresses from which the node may connect. */
+  public static Stream<IpAddress> addresses(Node node, Cluster cluster) {
     return Stream.concat(
         node.addresses().stream(),
         cluster.tunnelsOn(node.name()).stream().flatMap(tunnel -> tunnel.addressOf(node).stream()));

@@ -6,6 +6,7 @@ import io.cairn.engine.drbd.state.LastContact;
 import io.cairn.engine.drbd.state.ReplicaHistory;
 import io.cairn.engine.drbd.state.ReplicationLink;
 import io.cairn.engine.pacemaker.ManualTakeover;
+import io.cairn.engine.pacemaker.WitnessBlock;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;
@@ -71,6 +72,7 @@ public final class ManualFailover {
      * @param grounds the evidence that they are dead
      * @param reach the time up to which the surviving replica has the dead nodes' writes; empty if
      *     unknown
+     * @param toBlock the dead nodes that the witness should block first, if it can
      * @param doubts sentences about findings against the node; none of them prevents a failover
      */
     record Possible(
@@ -80,11 +82,13 @@ public final class ManualFailover {
         List<String> grounds,
         Optional<LastContact> reach,
         Plan plan,
+        List<NodeName> toBlock,
         List<String> doubts)
         implements Feasibility {
       public Possible {
         dead = List.copyOf(dead);
         grounds = List.copyOf(grounds);
+        toBlock = List.copyOf(toBlock);
         doubts = List.copyOf(doubts);
       }
 
@@ -145,6 +149,12 @@ public final class ManualFailover {
       }
       if (takeover.isStale(context) && !word.givesUp(takeover.resource(), context.cluster())) {
         return stale(takeover, layer, context.cluster().groupOf(base));
+      }
+      if (takeover.wasOverruled(context) && !word.givesUp(takeover.resource(), context.cluster())) {
+        return new Refusal(
+            "the witness records that 'cairn failover' has taken over from %s, and no rejoin since."
+                .formatted(to),
+            bringBack(takeover.rivals(), layer, to));
       }
     }
     List<NodeName> missing = new ManualTakeover(context, to).missingForQuorum();
@@ -280,10 +290,15 @@ public final class ManualFailover {
       }
     }
     List<Layer.Drbd> resources = takeovers.stream().map(ResourceTakeover::resource).toList();
+    List<Layer.Drbd> promoted =
+        takeovers.stream()
+            .filter(each -> !each.isSuspended(context))
+            .map(ResourceTakeover::resource)
+            .toList();
     Plan plan =
         Plan.of(
             new ManualTakeover(context, to)
-                .steps(dead, resources, each -> word.givesUp(each, context.cluster())));
+                .steps(dead, resources, promoted, each -> word.givesUp(each, context.cluster())));
     DrbdGroup group = context.cluster().groupOf(resources.getFirst());
     Map<Layer.Drbd, ReplicaHistory> histories = new LinkedHashMap<>();
     for (Layer.Drbd member : group.members()) {
@@ -309,6 +324,9 @@ public final class ManualFailover {
         grounds,
         contact.earliest(),
         plan.then(ResourceTakeover.plan(takeovers, context)),
+        promoted.stream().anyMatch(new ManualTakeover(context, to)::manages)
+            ? new WitnessBlock(context).unblocked(dead)
+            : List.of(),
         doubts(context, resources.getLast(), to));
   }
 

@@ -3,6 +3,7 @@ package io.cairn.operate;
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.DrbdEngine;
 import io.cairn.engine.pacemaker.ManualTakeover;
+import io.cairn.engine.pacemaker.WitnessBlock;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
@@ -105,6 +106,11 @@ record ResourceTakeover(Layer.Drbd resource, NodeName to, List<NodeName> rivals,
             || new ManualTakeover(context, to).isBanned(resource));
   }
 
+  /** Whether a rival has taken over from this replica, which only the witness knows. */
+  boolean wasOverruled(Context context) {
+    return !isSuspended(context) && new WitnessBlock(context).contradicts(to, resource);
+  }
+
   /** The advice for when that rival is alive. */
   String instead(Layer layer, NodeName alive, Context context) {
     if (context.facts(alive).isEmpty()) {
@@ -145,7 +151,7 @@ record ResourceTakeover(Layer.Drbd resource, NodeName to, List<NodeName> rivals,
     return plan;
   }
 
-  private boolean isSuspended(Context context) {
+  boolean isSuspended(Context context) {
     return DRBD.awaitsFencing(resource, to, context);
   }
 

@@ -9,6 +9,7 @@ import io.cairn.drill.SequenceResult;
 import io.cairn.drill.ServiceClient;
 import io.cairn.engine.Context;
 import io.cairn.engine.pacemaker.MaintenanceMode;
+import io.cairn.engine.pacemaker.WitnessBlock;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Host;
@@ -218,8 +219,12 @@ public final class SequenceRun implements AutoCloseable {
     if (!isSettled()) {
       return false;
     }
+    Context seen = site.glance();
+    nodes.stream()
+        .filter(new WitnessBlock(seen)::blocks)
+        .forEach(node -> setting.cause().accept(SequenceEvent.of(SequenceEvent.Kind.REJOIN, node)));
     recovered =
-        Optional.of(site.glance())
+        Optional.of(seen)
             .filter(
                 now -> setting.isHealthy().test(now) && !MaintenanceMode.isOn(now) && isServed());
     return recovered.isPresent();

@@ -32,8 +32,30 @@ record Administrator(ModelWorld world, ModelNode node) {
       // the person has agreed to go on from this replica
       own.hasAllWrites = true;
       own.sawItselfStale = false;
-      world.isOverruled = world.violation.isEmpty() && mayStartAlone(world.peer(node));
+      node.isOverruled = false;
+      world.peer(node).isOverruled = mayStartAlone(world.peer(node)) && !canRecordFailover();
     }
+  }
+
+  /** Without a witness, a node has no quorum until it has joined its peer. */
+  private boolean canRecordFailover() {
+    return world.model.design.isAutomatic()
+        && world.isWitnessOn
+        && node.savesCib
+        && !node.isRootFull;
+  }
+
+  /**
+   * Asks whether a blank disk or a new server in this node's place would get the peer's stale data.
+   */
+  void rebuild() {
+    if (!plan(node.isOn() ? Request.NEW_DISK : Request.NEW_SERVER).isEmpty()) {
+      world.violate("a stale replica is the source of a rebuild");
+    }
+  }
+
+  void updateWitness() {
+    run(plan(Request.UPDATE_WITNESS));
   }
 
   private boolean mayStartAlone(ModelNode dead) {
@@ -87,7 +109,17 @@ record Administrator(ModelWorld world, ModelNode node) {
   }
 
   private boolean run(List<PlannedStep> steps) {
-    return steps.stream().allMatch(step -> world.tools(on(step)).run(step.script()) == 0);
+    return steps.stream().allMatch(this::run);
+  }
+
+  private boolean run(PlannedStep step) {
+    return switch (step) {
+      case PlannedStep.OnNode(_, var script) -> world.tools(on(step)).run(script) == 0;
+      case PlannedStep.OnWitness(_, var blocks) -> {
+        on(step).isBlockedOnWitness = blocks;
+        yield true;
+      }
+    };
   }
 
   private ModelNode on(PlannedStep step) {

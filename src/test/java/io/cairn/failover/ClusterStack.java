@@ -38,6 +38,7 @@ record ClusterStack(ModelWorld world, ModelNode node) {
     node.verdict = ModelNode.Verdict.UNSET;
     node.isAvoided = false;
     node.hasFailedStart = false;
+    node.reportsFailure = false;
     node.pending = Pending.NONE;
   }
 
@@ -243,6 +244,9 @@ record ClusterStack(ModelWorld world, ModelNode node) {
     for (ModelNode each : members) {
       if (each.runsStack) {
         each.pending = each.index == chosen ? Pending.NONE : Pending.STOP;
+        if (design().hasLayer() && chosen == world.peer(each).index) {
+          world.layer(each).checkMove();
+        }
         return;
       }
     }

@@ -5,6 +5,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.drbd.DrbdEngine;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Observed;
+import io.cairn.engine.pacemaker.WitnessBlock;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
@@ -28,8 +29,8 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The plans of Cairn's real commands, from a recorded survey into which the model's state is
@@ -43,25 +44,36 @@ final class CommandPlans {
     FAILOVER_WITH_LOSS,
     MOVE,
     APPLY,
-    REJOIN
+    REJOIN,
+    UPDATE_WITNESS,
+    NEW_DISK,
+    NEW_SERVER
   }
 
-  /** A step of DRBD or Pacemaker, with its guards and checks. */
-  record PlannedStep(boolean isOnTarget, String script) {}
+  sealed interface PlannedStep {
+    /** Whether the step is about the node that the command names. */
+    boolean isOnTarget();
+
+    /** A step of DRBD or Pacemaker, with its guards and checks. */
+    record OnNode(boolean isOnTarget, String script) implements PlannedStep {}
+
+    /** Sets or lifts a node's block. */
+    record OnWitness(boolean isOnTarget, boolean blocks) implements PlannedStep {}
+  }
 
   private record Question(Request request, List<Map<String, String>> replies, String log) {}
 
   private final Cluster cluster;
   private final Layer.Drbd resource;
   private final Context recorded;
-  private final UnaryOperator<String> filter;
+  private final Product product;
   private final Map<Question, List<PlannedStep>> plans = new HashMap<>();
 
-  CommandPlans(Cluster cluster, UnaryOperator<String> filter) throws IOException {
+  CommandPlans(Cluster cluster, Product product) throws IOException {
     this.cluster = cluster;
     this.resource = (Layer.Drbd) cluster.layer(new LayerName("r0"));
     this.recorded = PlanCasesTest.context(Design.CASE);
-    this.filter = filter;
+    this.product = product;
   }
 
   /** The steps of a command that names that node; none if it is refused, or has nothing to do. */
@@ -71,14 +83,23 @@ final class CommandPlans {
         new Question(
             request,
             List.of(
-                SurveyReplies.of(world, target, target),
-                SurveyReplies.of(world, world.peer(target), target)),
+                switch (request) {
+                  case NEW_DISK -> SurveyReplies.withBlankDisk(world, target);
+                  case NEW_SERVER -> SurveyReplies.NEW_SERVER;
+                  case FAILOVER, FAILOVER_WITH_LOSS, MOVE, APPLY, REJOIN, UPDATE_WITNESS ->
+                      SurveyReplies.of(world, target, target);
+                },
+                SurveyReplies.of(world, world.peer(target), target),
+                readsLog || request == Request.UPDATE_WITNESS
+                    ? SurveyReplies.ofWitness(world, target)
+                    : Map.of()),
             readsLog ? target.replica.log.text : "");
     return plans.computeIfAbsent(
         question,
         _ ->
             plan(question).stream()
-                .filter(step -> Set.of("r0", "pacemaker").contains(step.subject().word()))
+                .filter(
+                    step -> Set.of("r0", "pacemaker", "witness").contains(step.subject().word()))
                 .map(CommandPlans::planned)
                 .toList());
   }
@@ -94,6 +115,8 @@ final class CommandPlans {
               ? move.plan().steps()
               : List.of();
       case APPLY -> only("promote", new DrbdEngine().plan(context));
+      case UPDATE_WITNESS -> new WitnessBlock(context).steps();
+      case NEW_DISK, NEW_SERVER -> only("create-metadata", new DrbdEngine().plan(context));
       case REJOIN -> only("connect", new DrbdEngine().rejoin(resource, TARGET, context));
     };
   }
@@ -105,11 +128,17 @@ final class CommandPlans {
   private List<Step> failover(Context context, String log, Set<Layer.Drbd> loss) {
     ClusterConnection site =
         new ClusterConnection(
-            cluster, context.engines(), List.of(new Survivor(filter.apply(log))), new Unwatched());
+            cluster,
+            context.engines(),
+            List.of(new Survivor(product.survey().apply(log))),
+            new Unwatched());
     return ManualFailover.plan(
                 site, context, resource, TARGET, new ManualFailover.Word(Set.of(), loss))
             instanceof ManualFailover.Feasibility.Possible takeover
-        ? takeover.plan().steps()
+        ? Stream.concat(
+                new WitnessBlock(context).block(takeover.toBlock()).stream(),
+                takeover.plan().steps().stream())
+            .toList()
         : List.of();
   }
 
@@ -117,25 +146,32 @@ final class CommandPlans {
     SequencedMap<NodeName, Observed.NodeSurvey> nodes =
         new LinkedHashMap<>(recorded.observed().nodes());
     for (int i = 0; i < replies.size(); i++) {
-      NodeFacts facts = recorded.facts(Design.NODES.get(i)).orElseThrow();
+      NodeName name = i < Design.NODES.size() ? Design.NODES.get(i) : Design.WITNESS;
+      NodeFacts facts = recorded.facts(name).orElseThrow();
       Map<String, Reply> all = new HashMap<>(facts.replies());
-      replies.get(i).forEach((probe, text) -> all.put(probe, new Reply(0, filter.apply(text), "")));
+      replies
+          .get(i)
+          .forEach((probe, text) -> all.put(probe, new Reply(0, product.survey().apply(text), "")));
       nodes.put(
-          Design.NODES.get(i),
+          name,
           replies.get(i).isEmpty()
               ? new Observed.NodeSurvey.Unreachable("No route to host")
               : new Observed.NodeSurvey.Answered(
                   new NodeFacts(facts.system(), facts.blocks(), facts.mounts(), all)));
     }
-    return Context.of(cluster, new Observed(nodes), recorded.engines());
+    return product.context().apply(Context.of(cluster, new Observed(nodes), recorded.engines()));
   }
 
   private static PlannedStep planned(Step step) {
+    if (step.node().equals(Design.WITNESS)) {
+      return new PlannedStep.OnWitness(
+          step.id().contains("-" + TARGET + "@"), step.id().contains("/block-"));
+    }
     String commands =
         step.commands().stream()
             .map(command -> command.toShell() + "\n")
             .collect(Collectors.joining());
-    return new PlannedStep(
+    return new PlannedStep.OnNode(
         step.node().equals(TARGET),
         ("set -eu\n" + tests(step.guards()) + commands + tests(step.checks())).intern());
   }

@@ -19,7 +19,7 @@ class DeepSearchTest {
   @Test
   void noFourFaultsBreakAnInvariant(@TempDir Path directory) throws IOException {
     Searches today = new Searches(Product.today(), directory, new HashMap<>());
-    for (Design design : Design.values()) {
+    for (Design design : Design.WITHOUT_LAYER) {
       today.assertNoCounterexample(design, new Search.Scope(4, Search.Pace.WHEN_SETTLED, ""));
     }
     today.assertNoCounterexample(Design.MANUAL, new Search.Scope(3, Search.Pace.AT_ANY_MOMENT, ""));
@@ -31,6 +31,17 @@ class DeepSearchTest {
     today.assertNoCounterexample(
         Design.BMCS_AND_WITNESS,
         new Search.Scope(3, Search.Pace.AT_ANY_MOMENT, "pause|cut|power-off"));
+    today.assertNoCounterexample(
+        Design.FAILBACK, new Search.Scope(4, Search.Pace.WHEN_SETTLED, "layer|cairn|power-off db"));
     Golden.check(KernelTrace.MODELLED, KernelTrace.text(today.transitions));
+  }
+
+  /** With watchdogs, a primary resumes its I/O before the peer is fenced. */
+  @Test
+  void noThreeFaultsBreakAnInvariantWithWatchdogs(@TempDir Path directory) throws IOException {
+    new Searches(Product.today(), directory, new HashMap<>())
+        .assertNoCounterexample(
+            Design.WATCHDOGS,
+            new Search.Scope(3, Search.Pace.AT_ANY_MOMENT, "pause|cut|power-off"));
   }
 }

@@ -7,7 +7,10 @@ import io.cairn.graph.name.NodeName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** The kinds of cluster that the search covers; variants of a recorded case. */
 enum Design {
@@ -15,7 +18,13 @@ enum Design {
   BMCS,
   BMCS_AND_WITNESS,
   WATCHDOGS,
-  BMCS_AND_WATCHDOGS;
+  BMCS_AND_WATCHDOGS,
+  /** Like WATCHDOGS, with failback, and a layer that can fail or be stopped. */
+  FAILBACK;
+
+  /** The designs in which all faults are combined. */
+  static final Set<Design> WITHOUT_LAYER =
+      Collections.unmodifiableSet(EnumSet.range(MANUAL, BMCS_AND_WATCHDOGS));
 
   static final Path CASE = Path.of("src/test/resources/cases/plan/automatic/witness");
   static final List<NodeName> NODES = List.of(new NodeName("db1"), new NodeName("db2"));
@@ -30,11 +39,23 @@ enum Design {
   }
 
   boolean hasBmcs() {
-    return isAutomatic() && this != WATCHDOGS;
+    return isAutomatic() && this != WATCHDOGS && !hasLayer();
   }
 
   boolean hasWatchdogs() {
-    return this == WATCHDOGS || this == BMCS_AND_WATCHDOGS;
+    return this == WATCHDOGS || this == BMCS_AND_WATCHDOGS || hasLayer();
+  }
+
+  boolean hasLayer() {
+    return this == FAILBACK;
+  }
+
+  /**
+   * A pattern for the faults that the fencing covers. A BMC loses power with its node. A hang that
+   * a watchdog ends is the event {@code reset}.
+   */
+  String coveredFaults() {
+    return hasWatchdogs() ? "(?!pause)" : "(?!power-off db)";
   }
 
   Cluster cluster() throws IOException {
@@ -46,6 +67,7 @@ enum Design {
           case BMCS, BMCS_AND_WITNESS -> text.replace(", watchdog]", "]");
           case WATCHDOGS -> text.replaceAll("fence: .*", "fence: watchdog");
           case BMCS_AND_WATCHDOGS -> text;
+          case FAILBACK -> text.replaceAll("fence: .*", "fence: watchdog") + "failback: true\n";
         };
     return switch (ClusterFile.parse("cluster.yaml", text)) {
       case ParseResult.Parsed(var file) -> file.cluster();

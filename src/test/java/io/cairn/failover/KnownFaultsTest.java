@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("search")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KnownFaultsTest {
-  private static final String DEAD_END = "no repair";
+  private static final Set<String> DEAD_ENDS = Set.of("no repair", "no takeover");
+  private static final String REMOVED = "src/test/resources/failover/removed-checks.txt";
   private final Map<String, Integer> placements = new HashMap<>();
 
   /** A scope is the design, the depth, the pace and the allowed faults. */
@@ -45,10 +50,7 @@ class KnownFaultsTest {
   }
 
   @ParameterizedTest(name = "{0}: {1}")
-  @CsvFileSource(
-      files = "src/test/resources/failover/removed-checks.txt",
-      delimiterString = " :: ",
-      quoteCharacter = '`')
+  @CsvFileSource(files = REMOVED, delimiterString = " :: ", quoteCharacter = '`')
   void noticesARemovedCheck(
       String part, String change, String scope, String violation, @TempDir Path directory)
       throws IOException {
@@ -59,21 +61,39 @@ class KnownFaultsTest {
           case "CIB" -> today.withCib(texts[0], texts[1]);
           case "failover" -> today.withoutKernelLog();
           case "move" -> today.withoutMembershipCheck();
+          case "rebuild" -> today.withoutProofForRebuild();
+          case "witness" -> today.withoutWitnessBlock();
           default -> today.withScript(part, texts[0], texts[1]);
         };
     find(weakened, scope, violation, directory);
   }
 
+  /** The control: a counterexample shows a removed check only if the intact code has none. */
+  @Test
+  void findsNothingInTheIntactCode(@TempDir Path directory) throws IOException {
+    Searches today = new Searches(Product.today(), directory, placements);
+    List<String> scopes =
+        Files.readAllLines(Path.of(REMOVED)).stream()
+            .skip(1)
+            .map(line -> line.split(" :: ")[2])
+            .distinct()
+            .toList();
+    for (String scope : scopes) {
+      assertThat(search(today, scope).run().counterexample()).as(scope).isEmpty();
+    }
+  }
+
+  private static Search search(Searches searches, String scope) throws IOException {
+    String[] words = scope.split(" ", 4);
+    return searches.of(
+        Design.valueOf(words[0]),
+        new Search.Scope(Integer.parseInt(words[1]), Search.Pace.valueOf(words[2]), words[3]));
+  }
+
   private Search.Counterexample find(
       Product product, String scope, String violation, Path directory) throws IOException {
-    String[] words = scope.split(" ", 4);
-    Search search =
-        new Searches(product, directory, placements)
-            .of(
-                Design.valueOf(words[0]),
-                new Search.Scope(
-                    Integer.parseInt(words[1]), Search.Pace.valueOf(words[2]), words[3]));
-    Search.Outcome outcome = violation.equals(DEAD_END) ? search.run() : search.runForSafety();
+    Search search = search(new Searches(product, directory, placements), scope);
+    Search.Outcome outcome = DEAD_ENDS.contains(violation) ? search.run() : search.runForSafety();
     assertThat(outcome.counterexample())
         .hasValueSatisfying(
             found -> assertThat(found.violation()).as(found.events()).startsWith(violation));

@@ -29,8 +29,12 @@ final class Model {
     // placement does not depend on the fence devices
     this.scheduler =
         new Scheduler(
-            product.cib().apply(InstalledFiles.cib(Design.WATCHDOGS.cluster())), placements);
-    this.commands = new CommandPlans(cluster, product.survey());
+            product
+                .cib()
+                .apply(
+                    InstalledFiles.cib(design.hasLayer() ? cluster : Design.WATCHDOGS.cluster())),
+            placements);
+    this.commands = new CommandPlans(cluster, product);
     this.panicsWithoutQuorum =
         design.isAutomatic()
             && product.cib().apply(InstalledFiles.cib(cluster)).contains("\"suicide\"");

@@ -21,9 +21,14 @@ record ModelEvent(
   enum Cause {
     /** The cluster's reaction, after any delay. */
     CLUSTER,
+    /** The end of a wait of minutes. */
+    TIMER,
     /** A repair, or a command that status prints once all is repaired. */
     REPAIR,
-    /** {@code cairn failover}: it counts as no fault, and no recovery may depend on it. */
+    /**
+     * {@code cairn failover}, or a rebuild: it counts as no fault, and no recovery may depend on
+     * it.
+     */
     TAKEOVER,
     /** A failure, or planned work. The depth of a search counts these. */
     FAULT

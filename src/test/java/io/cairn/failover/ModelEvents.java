@@ -51,7 +51,29 @@ final class ModelEvents {
     if (design.hasWitness()) {
       witness();
     }
+    if (design.hasLayer()) {
+      layer();
+    }
     return all;
+  }
+
+  /** A repair counts as a fault here, so that an unattended search has it too. */
+  private void layer() {
+    reaction(
+        "stack monitor",
+        (_, n) -> n.runsStack && n.runsPacemaker() && !n.hasFailedStart,
+        (w, n) -> w.layer(n).monitor());
+    add(Cause.TIMER, name + ": minutes pass", (_, n) -> n.isOn(), (w, n) -> w.layer(n).passTime());
+    add(
+        Cause.FAULT,
+        "layer breaks or is repaired on " + name,
+        (_, _) -> true,
+        (_, n) -> n.isLayerBroken = !n.isLayerBroken);
+    add(
+        Cause.FAULT,
+        "cairn stop or start on " + name,
+        (_, n) -> n.runsStack,
+        (w, n) -> w.layer(n).setStopped(!n.isLayerStopped));
   }
 
   private void drbd() {
@@ -131,8 +153,9 @@ final class ModelEvents {
         Kind.MAINTAIN_DONE,
         (w, n) -> w.hasRing && n.cib.hasInStandby(n),
         (w, n) -> w.stack(n).update(n.cib.withStandby(n, false)));
-    advice(
-        "failure-timeout, or crm_resource --cleanup",
+    add(
+        Cause.TIMER,
+        name + ": failure-timeout, or crm_resource --cleanup",
         (_, n) -> n.hasFailedStart,
         (_, n) -> n.hasFailedStart = false);
     advice(
@@ -273,6 +296,14 @@ final class ModelEvents {
                 && !w.isSplit
                 && !w.isReplicationCut,
         (w, n) -> w.drbd(n).discard());
+    add(
+        Cause.TAKEOVER,
+        name + ": is replaced, or its disk is",
+        (w, n) ->
+            (n.replica.isBroken || n.power == Power.OFF)
+                && w.peer(n).isOn()
+                && !w.peer(n).replica.hasAllWrites,
+        (w, n) -> new Administrator(w, n).rebuild());
     if (!design.isAutomatic()) {
       add(
           Cause.REPAIR,
@@ -325,6 +356,10 @@ final class ModelEvents {
   }
 
   private void witness() {
+    advice(
+        "cairn rejoin, on the witness",
+        (w, n) -> n.isBlockedOnWitness && w.isWitnessOn && n.isOn(),
+        (w, n) -> new Administrator(w, n).updateWitness());
     add(
         Cause.FAULT,
         SequenceEvent.between(Kind.CUT, name, Design.WITNESS),
@@ -371,28 +406,22 @@ final class ModelEvents {
       String text,
       BiPredicate<ModelWorld, ModelNode> condition,
       BiConsumer<ModelWorld, ModelNode> effect) {
-    all.add(
-        new ModelEvent(
-            name + ": " + text,
-            Cause.CLUSTER,
-            Optional.empty(),
-            index,
-            AWAKE.and(condition),
-            effect));
+    add(Cause.CLUSTER, name + ": " + text, condition, effect);
   }
 
   private void advice(
       String text,
       BiPredicate<ModelWorld, ModelNode> condition,
       BiConsumer<ModelWorld, ModelNode> effect) {
-    all.add(
-        new ModelEvent(
-            name + ": " + text,
-            Cause.REPAIR,
-            Optional.empty(),
-            index,
-            AWAKE.and(condition),
-            effect));
+    add(Cause.REPAIR, name + ": " + text, condition, effect);
+  }
+
+  private void add(
+      Cause cause,
+      String text,
+      BiPredicate<ModelWorld, ModelNode> condition,
+      BiConsumer<ModelWorld, ModelNode> effect) {
+    all.add(new ModelEvent(text, cause, Optional.empty(), index, AWAKE.and(condition), effect));
   }
 
   private void add(

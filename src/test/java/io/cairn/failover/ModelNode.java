@@ -57,6 +57,21 @@ final class ModelNode implements Cloneable {
   boolean reachesWitness = true;
   boolean runsStack;
   boolean runsBootUnit;
+  boolean isBlockedOnWitness;
+
+  /**
+   * A person has failed over from this node, and neither the witness nor a saved CIB records that.
+   */
+  boolean isOverruled;
+
+  boolean isLayerBroken;
+  boolean isLayerStopped;
+
+  /** Hidden from the scripts: the layer's last start on this node has failed. */
+  boolean hasFailedLayer;
+
+  /** The attribute cairn-failed-r0. */
+  boolean reportsFailure;
 
   Daemons daemons = Daemons.STOPPED;
   PeerView view = PeerView.UNCLEAN;
@@ -120,6 +135,12 @@ final class ModelNode implements Cloneable {
         .add(reachesWitness)
         .add(runsStack)
         .add(runsBootUnit)
+        .add(isBlockedOnWitness)
+        .add(isOverruled)
+        .add(isLayerBroken)
+        .add(isLayerStopped)
+        .add(hasFailedLayer)
+        .add(reportsFailure)
         .add(daemons, 2)
         .add(view, 2)
         .add(hadQuorum)
@@ -154,6 +175,7 @@ final class ModelNode implements Cloneable {
     }
     return replica.procDrbd().replace(" 0: ", "").strip()
         + (runsStack ? " running" : "")
+        + (isBlockedOnWitness ? " blocked" : "")
         + (cib.bans(this) ? " banned" : "")
         + (replica.hasAllWrites ? "" : " STALE");
   }

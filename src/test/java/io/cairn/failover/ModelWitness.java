@@ -6,6 +6,7 @@ record ModelWitness(ModelWorld world) {
     return world.model.design.hasWitness()
         && world.isWitnessOn
         && node.reachesWitness
+        && !node.isBlockedOnWitness
         && node.runsPacemaker()
         && !node.hasSuspendedWitness;
   }

@@ -1,5 +1,6 @@
 package io.cairn.failover;
 
+import io.cairn.engine.DiskState;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,10 +24,10 @@ final class ModelWorld implements Cloneable {
   int vote = NOBODY;
 
   /**
-   * A person has failed over from a node that may start alone, and nothing tells that node. The
-   * search does not go on from here: see docs/guarantees.md.
+   * An overruled node has become primary. The search does not go on from here: see
+   * docs/guarantees.md.
    */
-  boolean isOverruled;
+  boolean isInKnownGap;
 
   /** The first broken invariant. */
   Optional<String> violation = Optional.empty();
@@ -48,6 +49,10 @@ final class ModelWorld implements Cloneable {
     return new ClusterStack(this, node);
   }
 
+  ModelLayer layer(ModelNode node) {
+    return new ModelLayer(this, node);
+  }
+
   ModelWitness witness() {
     return new ModelWitness(this);
   }
@@ -57,7 +62,7 @@ final class ModelWorld implements Cloneable {
   }
 
   void violate(String what) {
-    if (violation.isEmpty() && !isOverruled) {
+    if (violation.isEmpty()) {
       violation = Optional.of(what);
     }
   }
@@ -89,7 +94,10 @@ final class ModelWorld implements Cloneable {
   /** Follows every event. Clients write whenever they can, which is the worst case. */
   void afterEvent() {
     for (ModelNode node : nodes) {
+      node.isOverruled &= node.replica.savedDisk != DiskState.INCONSISTENT;
+      isInKnownGap |= node.isOverruled && node.replica.state.primary();
       stack(node).noticeQuorum();
+      layer(node).checkRecord();
       if (node.runsStack && !node.replica.isSuspended) {
         write(node.replica, peer(node).replica);
       }
@@ -159,10 +167,24 @@ final class ModelWorld implements Cloneable {
             .allMatch(
                 node ->
                     node.replica.state.isInSync()
+                        && !node.isBlockedOnWitness
                         && node.savedCib.equals(ModelCib.EMPTY)
                         && node.cib.equals(ModelCib.EMPTY)
                         && (!model.design.isAutomatic()
                             || (hasRing && node.verdict == ModelNode.Verdict.UPTODATE)));
+  }
+
+  /** Clients get an answer, unless the layer is broken on both nodes. */
+  boolean servesClients() {
+    return nodes.stream()
+        .anyMatch(
+            node ->
+                node.runsStack
+                    && !node.isPaused()
+                    && !stack(node).isIoBlocked()
+                    && (node.replica.state.isUpToDate()
+                        || (hasSession && peer(node).replica.state.isUpToDate()))
+                    && (!node.isLayerBroken || peer(node).isLayerBroken));
   }
 
   StateKey key() {

@@ -49,9 +49,14 @@ final class NodeFiles {
     return derive("boot", files -> files.keySet().removeIf(path -> path.startsWith("run/")));
   }
 
-  /** The record of a closed connection to the witness is as good as none. */
+  /** {@link ScriptSandbox} shows the scripts the record of a closed connection instead. */
   NodeFiles withoutWitness() {
     return derive("witness", files -> files.remove(WITNESS));
+  }
+
+  /** The attribute cairn-failback-r0, as the node agent has published it. */
+  String failback() {
+    return texts.getOrDefault("run/cairn/pacemaker/attribute-cairn-failback-r0", "").strip();
   }
 
   boolean hasConnectedProof() {

@@ -20,11 +20,12 @@ final class NodeTools implements ScriptRuns.Environment {
     PRIMARY("drbd.sh", "primary r0", "holder|drbd"),
     BOOT("drbd.sh", "boot r0", "holder|drbd"),
     FENCE_PEER("fence-peer.sh", "r0 db1 db2", "current|behind|witness"),
-    STACK_START("stack", "start", "current|behind|holder|witness"),
-    STACK_STOP("stack", "stop", "holder"),
-    AGENT_START("node", "start", "pacemaker"),
-    AGENT_MONITOR("node", "monitor", "pacemaker"),
-    AGENT_STOP("node", "stop", "pacemaker"),
+    STACK_START("stack", "start", "current|behind|holder|witness|retry|start-failed|survey"),
+    STACK_MONITOR("stack", "monitor", "holder|retr|start"),
+    STACK_STOP("stack", "stop", "holder|retry"),
+    AGENT_START("node", "start", "pacemaker/(?!re|start)"),
+    AGENT_MONITOR("node", "monitor", "pacemaker/(?!re|start)"),
+    AGENT_STOP("node", "stop", "pacemaker/(?!re|start)"),
     LIFT_BANS("node", "lift-bans", "behind");
 
     private final String text;
@@ -41,6 +42,7 @@ final class NodeTools implements ScriptRuns.Environment {
   private Pattern visible = ALL_FILES;
   private boolean isNodeAgent;
   private boolean isDrbdScript;
+  private boolean isStart;
   private int seconds = 1_800_000_000;
 
   NodeTools(ModelWorld world, ModelNode node) {
@@ -50,6 +52,7 @@ final class NodeTools implements ScriptRuns.Environment {
 
   int run(Script script) {
     visible = script.files;
+    isStart = script == Script.STACK_START;
     isNodeAgent = script.text.endsWith("/node");
     isDrbdScript = script.text.endsWith("/drbd.sh");
     return run(script.text);
@@ -66,7 +69,10 @@ final class NodeTools implements ScriptRuns.Environment {
         node.files.only(visible),
         node.replica.procDrbd(),
         isNodeAgent && (node.savedCib.bans(node) || node.savedCib.bans(world.peer(node))),
-        !isDrbdScript && world.model.design.hasWatchdogs());
+        !isDrbdScript && world.model.design.hasWatchdogs(),
+        world.model.design.hasLayer()
+            ? Optional.of(Design.NODES.get(node.index))
+            : Optional.empty());
   }
 
   @Override
@@ -82,6 +88,13 @@ final class NodeTools implements ScriptRuns.Environment {
     // the ends of the loops in fence-peer.sh and drbd.sh, whose next round is like a new run
     if (call.equals("sleep 0.5") || call.equals("sleep 3")) {
       return Optional.empty();
+    }
+    if (call.startsWith("layer ")) {
+      return Optional.of(
+          status(call.endsWith("works") ? world.layer(node).works(isStart) : node.isLayerStopped));
+    }
+    if (call.startsWith("setsid ") && call.contains("/failback.sh r0 ")) {
+      return Optional.of(does(world.layer(node)::survey));
     }
     if (call.startsWith("drbd")) {
       return Optional.of(drbd(call));
@@ -140,10 +153,14 @@ final class NodeTools implements ScriptRuns.Environment {
         yield says(Integer.toString(seconds));
       }
       case "sleep 1",
+          "systemctl is-system-running",
+          "systemctl start --no-block -- db.service cairn-r0.target",
+          "systemctl stop -- cairn-boot-r0.service db.service",
           "systemctl reset-failed -- cairn-primary-r0.service",
           "systemctl stop -- cairn-boot-r0.service" ->
           OK;
-      case "systemctl --quiet is-active -- cairn-primary-r0.service" ->
+      case "systemctl is-active -- cairn-primary-r0.service",
+          "systemctl --quiet is-active -- cairn-primary-r0.service" ->
           status(node.replica.state.primary());
       case "systemctl start -- cairn-primary-r0.service",
           "systemctl start cairn-primary-r0.service" ->
@@ -192,16 +209,43 @@ final class NodeTools implements ScriptRuns.Environment {
           update(node.cib.withBan(node, false));
       case "crm_attribute --node db1 --name standby --lifetime forever --delete" ->
           update(node.cib.withStandby(node, false));
-      case "attrd_updater --query --node db2 --name cairn-trouble-r0" ->
-          seesPeer ? says("host=\"db2\" value=\"0\"") : FAILED;
+      case "attrd_updater --query --node db2 --name cairn-trouble-r0" -> attribute(seesPeer, "0");
       case "attrd_updater --name cairn-trouble-r0 --update 0",
           "attrd_updater --name cairn-trouble-r0 --update 1" ->
           OK;
       case "attrd_updater --name cairn-avoid-r0 --update yes",
           "attrd_updater --name cairn-avoid-r0 --update no" ->
           does(() -> node.isAvoided = call.endsWith("yes"));
-      default -> publish(call);
+      // only status reads this record
+      case "crm_attribute --node db2 --name cairn-overruled-r0 --update yes --lifetime forever",
+          "crm_attribute --node db2 --name cairn-overruled-r0 --delete" ->
+          OK;
+      default -> aboutLayer(call, peer, seesPeer);
     };
+  }
+
+  private Reply aboutLayer(String call, ModelNode peer, boolean seesPeer) {
+    return switch (call) {
+      case "attrd_updater --private --name cairn-failed-r0 --update  ended:db.service " ->
+          does(() -> node.reportsFailure = true);
+      case "attrd_updater --query --node db2 --name cairn-failed-r0" ->
+          attribute(seesPeer && peer.reportsFailure, " ended:db.service ");
+      case "attrd_updater --query --node db2 --name cairn-replica-r0" ->
+          attribute(seesPeer, peer.verdict.name().toLowerCase(Locale.ROOT));
+      case "attrd_updater --query --node db2 --name cairn-failback-r0" ->
+          attribute(seesPeer, peer.files.failback());
+      case "crm_failcount --query --quiet --resource cairn-r0 --node db2" ->
+          says(peer.hasFailedStart ? "3" : "0");
+      case "crm_standby --query --quiet --node db2" ->
+          says(node.cib.hasInStandby(peer) ? "on" : "off");
+      case "cibadmin --query --scope constraints" -> OK;
+      default ->
+          call.startsWith("attrd_updater --name cairn-failback-r0 --update ") ? OK : publish(call);
+    };
+  }
+
+  private static Reply attribute(boolean isSet, String value) {
+    return isSet ? says("host=\"db2\" value=\"" + value + "\"") : FAILED;
   }
 
   private Reply publish(String call) {

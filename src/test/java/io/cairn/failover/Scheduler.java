@@ -42,6 +42,7 @@ final class Scheduler {
           .add(node.cib.bits(), 6)
           .add(node.verdict, 3)
           .add(node.isAvoided)
+          .add(acceptsFailback(node))
           .add(node.hasFailedStart)
           .add(node.runsStack);
     }
@@ -63,7 +64,9 @@ final class Scheduler {
       String attributes =
           attribute(node, "behind", node.cib.bans(node) ? "yes" : "no")
               + attribute(node, "replica", node.verdict.name().toLowerCase(Locale.ROOT))
-              + attribute(node, "avoid", node.isAvoided ? "yes" : "no");
+              + attribute(node, "avoid", node.isAvoided ? "yes" : "no")
+              + attribute(node, "trouble", "0")
+              + attribute(node, "failback", acceptsFailback(node) ? "yes" : "no");
       nodes.append(
           "<node id='%1$s' uname='%1$s'><instance_attributes id='of-%1$s'>%2$s</instance_attributes></node>"
               .formatted(node.name(), attributes));
@@ -81,9 +84,14 @@ final class Scheduler {
             status);
   }
 
+  private static boolean acceptsFailback(ModelNode node) {
+    return node.files.failback().equals("yes");
+  }
+
   /** A value that no rule names acts like a missing attribute. */
   private String attribute(ModelNode node, String name, String value) {
-    return configuration.contains("value=\"" + value + "\"")
+    return configuration.contains("cairn-" + name + "-r0")
+            && configuration.contains("value=\"" + value + "\"")
         ? "<nvpair id='%1$s-%2$s' name='cairn-%2$s-r0' value='%3$s'/>"
             .formatted(node.name(), name, value)
         : "";

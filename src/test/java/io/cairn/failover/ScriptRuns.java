@@ -1,5 +1,6 @@
 package io.cairn.failover;
 
+import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,9 +33,18 @@ final class ScriptRuns {
     this.directory = directory;
   }
 
-  /** What a script sees when it starts, or when a call returns. */
+  /**
+   * What a script sees when it starts, or when a call returns.
+   *
+   * @param preferred the target of failback; empty in a design without a layer
+   */
   record Input(
-      Reply reply, NodeFiles files, String procDrbd, boolean hasSavedBan, boolean hasWatchdog) {}
+      Reply reply,
+      NodeFiles files,
+      String procDrbd,
+      boolean hasSavedBan,
+      boolean hasWatchdog,
+      Optional<NodeName> preferred) {}
 
   /** A call of a tool, or {@code exit STATUS}, and the script's files at that moment. */
   record Output(String call, NodeFiles files) {}

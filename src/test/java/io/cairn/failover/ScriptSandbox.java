@@ -19,12 +19,17 @@ final class ScriptSandbox {
   private static final List<String> STATE =
       List.of(
           "run/cairn/pacemaker",
+          "var/lib/cairn/pacemaker",
           "var/lib/cairn/pacemaker/behind",
           "var/lib/cairn/holder",
           "var/lib/cairn/drbd");
 
-  /** No decision depends on these files. */
-  private static final Pattern IGNORED = Pattern.compile(".*\\.(lock|roles|roles.new)");
+  /** The record of an earlier socket than the one in /proc. */
+  private static final String CLOSED = "9/fdinfo/8 6 9\n";
+
+  /** These never change, or no decision depends on them. */
+  private static final Pattern IGNORED =
+      Pattern.compile(".*\\.(lock|roles|roles.new)|behind|decides");
 
   private final Path root;
   private final String prelude;
@@ -38,12 +43,12 @@ final class ScriptSandbox {
     for (Map.Entry<String, String> script : scripts.entrySet()) {
       write(LIBRARY + script.getKey(), moved(script.getValue()));
     }
-    write(LIBRARY + "health.sh", "examine() { failed='' pending=''; }\n");
+    write(
+        LIBRARY + "health.sh", Files.readString(Path.of("src/test/resources/failover/health.sh")));
     write("proc/9/fdinfo/8", "ino:\t7\n");
     write("proc/uptime", "1.00 1.00\n");
     write("proc/sys/kernel/hostname", "db1\n");
     write("etc/drbd.d/r0.res", "  on db1 {\n    device /dev/drbd0 minor 0;\n  on db2 {\n");
-    write("etc/systemd/system/cairn-r0.target", "");
     write("etc/corosync/corosync.conf", "algorithm: ffsplit\n");
     write("var/lib/cairn/pacemaker/decides", "");
     for (String directory : STATE) {
@@ -89,20 +94,29 @@ final class ScriptSandbox {
     // the count of monitors with a better peer: one stands for any number
     folded.computeIfPresent(
         "run/cairn/pacemaker/worse-r0", (_, count) -> count.equals("0\n") ? count : "2\n");
+    folded.remove(NodeFiles.WITNESS, CLOSED);
+    // and the first wait for any longer one
+    folded.computeIfPresent(
+        "run/cairn/pacemaker/retry-r0", (_, text) -> text.replaceAll("\\d{3,}", "300"));
     return new ScriptRuns.Output(call.intern(), input.files().of(folded));
   }
 
   private void prepare(ScriptRuns.Input input) throws IOException {
+    Map<String, String> wanted = new HashMap<>(input.files().texts);
+    wanted.putIfAbsent(NodeFiles.WITNESS, CLOSED);
     for (String path : state.keySet()) {
-      if (!input.files().has(path)) {
+      if (!wanted.containsKey(path)) {
         Files.delete(root.resolve(path));
       }
     }
-    for (Map.Entry<String, String> file : input.files().texts.entrySet()) {
+    for (Map.Entry<String, String> file : wanted.entrySet()) {
       if (!file.getValue().equals(state.get(file.getKey()))) {
         Files.writeString(root.resolve(file.getKey()), file.getValue());
       }
     }
+    write(
+        "etc/systemd/system/cairn-r0.target",
+        input.preferred().isPresent() ? "Wants=db.service\n" : "");
     write("proc/drbd", input.procDrbd());
     write(
         "var/lib/pacemaker/cib/cib.xml",
@@ -110,7 +124,8 @@ final class ScriptSandbox {
     write(
         LIBRARY + "cluster.sh",
         "resources=r0 settled=1 ping_addresses=''\nclient_networks() { interfaces='' addresses=''; }\n"
-            + (input.hasWatchdog() ? "witness_port=5403\n" : ""));
+            + (input.hasWatchdog() ? "witness_port=5403\n" : "")
+            + input.preferred().map(node -> "failback=r0:" + node + "\n").orElse(""));
     if (input.hasWatchdog()) {
       write(WATCHDOG, "");
     } else if (written.remove(WATCHDOG) != null) {

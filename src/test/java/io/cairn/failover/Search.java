@@ -19,12 +19,17 @@ import org.jspecify.annotations.Nullable;
 /** A breadth-first search: all states with no fault, then those that need one, and so on. */
 final class Search {
   /**
-   * When faults, repairs and commands happen. The cluster's reactions come in any order in both
+   * When faults, repairs and commands happen. The cluster's reactions come in any order in all
    * cases.
    */
   enum Pace {
     AT_ANY_MOMENT,
-    WHEN_SETTLED
+    WHEN_SETTLED,
+    /**
+     * Faults happen when settled, with either node active. Nobody repairs anything, and clients
+     * must be served again.
+     */
+    UNATTENDED
   }
 
   /**
@@ -53,6 +58,7 @@ final class Search {
   private final List<ModelEvent> reactions;
   private final List<ModelEvent> repairs;
   private final List<ModelEvent> faults;
+  private final List<ModelEvent> moves;
   private final ModelWorld start;
   private final Map<StateKey, Visit> visited = new HashMap<>();
   private final Deque<Open> queue = new ArrayDeque<>();
@@ -66,13 +72,20 @@ final class Search {
     this.reactions = events.stream().filter(event -> event.cause() == Cause.CLUSTER).toList();
     this.repairs =
         events.stream()
-            .filter(event -> event.cause() == Cause.REPAIR || event.cause() == Cause.TAKEOVER)
+            .filter(
+                event ->
+                    switch (event.cause()) {
+                      case TIMER -> true;
+                      case REPAIR, TAKEOVER -> !isUnattended();
+                      case CLUSTER, FAULT -> false;
+                    })
             .toList();
     this.faults =
         events.stream()
             .filter(
                 event -> event.cause() == Cause.FAULT && allowed.matcher(event.text()).lookingAt())
             .toList();
+    this.moves = events.stream().filter(event -> event.text().startsWith("move ")).toList();
     ModelWorld world = model.booted();
     while (reaction(world).isPresent()) {
       world = reaction(world).orElseThrow();
@@ -81,6 +94,10 @@ final class Search {
         .as("a healthy start: %s", world.nodes)
         .isTrue();
     this.start = world;
+  }
+
+  private boolean isUnattended() {
+    return scope.pace == Pace.UNATTENDED;
   }
 
   /** The state after the first reaction that changes anything; empty if the cluster has settled. */
@@ -110,12 +127,15 @@ final class Search {
       List<Open> exposed = new ArrayList<>();
       while (!queue.isEmpty() && found.isEmpty()) {
         Open open = queue.remove();
-        if (open.world.isHealthy()) {
+        if (isUnattended() ? open.world.servesClients() : open.world.isHealthy()) {
           recovery.addGoal(open.visit.number);
         }
         boolean reacts = expand(open, reactions);
         if (!reacts || scope.pace == Pace.AT_ANY_MOMENT) {
           expand(open, repairs);
+          if (isUnattended() && depth == 0) {
+            expand(open, moves);
+          }
           if (depth < scope.depth) {
             exposed.add(open);
           }
@@ -135,7 +155,7 @@ final class Search {
         continue;
       }
       ModelWorld world = event.after(from.world);
-      if (world.isOverruled) {
+      if (world.isInKnownGap) {
         continue;
       }
       Visit visit =
@@ -149,7 +169,7 @@ final class Search {
               });
       if (visit.number != from.visit.number) {
         changes = true;
-        if (event.cause() == Cause.CLUSTER || event.cause() == Cause.REPAIR) {
+        if (event.cause() != Cause.FAULT && event.cause() != Cause.TAKEOVER) {
           recovery.addEdge(from.visit.number, visit.number);
         }
       }
@@ -162,7 +182,13 @@ final class Search {
     return visited.values().stream()
         .filter(visit -> visit.number == number)
         .findAny()
-        .map(visit -> counterexample("no repair leads back to a healthy cluster", visit));
+        .map(
+            visit ->
+                counterexample(
+                    isUnattended()
+                        ? "no takeover without a person"
+                        : "no repair leads back to a healthy cluster",
+                    visit));
   }
 
   private Counterexample counterexample(String violation, Visit last) {

@@ -1,5 +1,7 @@
 package io.cairn.failover;
 
+import io.cairn.engine.drbd.state.DrbdFacts;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -7,7 +9,34 @@ import java.util.Map;
  * db1.
  */
 final class SurveyReplies {
+  private static final String BLANK = "device /dev/vdc 536870912\nzero 536870912 100\n";
+
+  static final Map<String, String> NEW_SERVER =
+      Map.of("drbd:proc", "version: 8.4.11\n", "drbd:r0", BLANK, DrbdFacts.FILES_PROBE, "");
+
   private SurveyReplies() {}
+
+  /** The node's broken disk has been replaced. */
+  static Map<String, String> withBlankDisk(ModelWorld world, ModelNode node) {
+    Map<String, String> replies = new HashMap<>(of(world, node, node));
+    replies.computeIfPresent(
+        "drbd:r0", (_, text) -> text.substring(0, text.indexOf("device ")) + BLANK);
+    return replies;
+  }
+
+  static Map<String, String> ofWitness(ModelWorld world, ModelNode first) {
+    return world.isWitnessOn
+        ? Map.of(
+            "pacemaker:witness",
+            "active enabled\nDropInPaths=" + block("db1", first) + block("db2", world.peer(first)))
+        : Map.of();
+  }
+
+  private static String block(String name, ModelNode node) {
+    return node.isBlockedOnWitness
+        ? " /etc/systemd/system/corosync-qnetd.service.d/cairn-block-" + name + "@ha.conf"
+        : "";
+  }
 
   /** By probe; none if the node is off. */
   static Map<String, String> of(ModelWorld world, ModelNode node, ModelNode first) {

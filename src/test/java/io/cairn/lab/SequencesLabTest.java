@@ -317,6 +317,7 @@ class SequencesLabTest {
 
     on("client", "systemctl start corosync-qnetd");
     lab("power on db1");
+    program.cairn("rejoin", "db1", "--yes", "--lab").exits(0);
     recoversWithAllWrites();
     on("db2", "corosync-quorumtool -s | grep 'Expected votes: *3'");
     lab("power off db2");

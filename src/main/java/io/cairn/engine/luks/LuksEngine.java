@@ -1,11 +1,13 @@
 package io.cairn.engine.luks;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Activatable;
 import io.cairn.engine.Alerting;
 import io.cairn.engine.BlockConsumer;
 import io.cairn.engine.BlockProvider;
 import io.cairn.engine.Context;
+import io.cairn.engine.FailbackCheck;
 import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.Requirements;
@@ -28,7 +30,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The engine for encrypted block devices. */
-public final class LuksEngine implements Activatable, Alerting, BlockProvider, BlockConsumer {
+public final class LuksEngine
+    implements Activatable, Alerting, BlockProvider, BlockConsumer, FailbackCheck.Source {
   @Override
   public String name() {
     return "luks";
@@ -216,6 +219,18 @@ public final class LuksEngine implements Activatable, Alerting, BlockProvider, B
                     "at=/run/cairn/luks/%s; [ -s $at.key ] && [ ! -e $at.typed ] && [ ! -e $at.refused ] || echo 'Check the TPM or the Tang server.'"
                         .formatted(layer.name()),
                     Duration.ofMinutes(5)))
+        .toList();
+  }
+
+  @Override
+  public List<FailbackCheck> failbackChecks(List<Layer> moving, NodeName node, Cluster cluster) {
+    return Luks.among(moving).stream()
+        .map(
+            layer ->
+                new FailbackCheck(
+                    List.of(Code.LUKS_LOCKED, Code.LUKS_STANDBY_WAITS),
+                    "[ -s /run/cairn/luks/%1$s.key ] || echo 'the key of %1$s is missing'"
+                        .formatted(layer.name())))
         .toList();
   }
 }

@@ -1,8 +1,10 @@
 package io.cairn.engine.machine;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Activatable;
 import io.cairn.engine.Context;
+import io.cairn.engine.FailbackCheck;
 import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.Quiescable;
@@ -26,7 +28,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The engine for virtual machines. */
-public final class VmEngine implements Activatable, Workload, Quiescable, Monitored {
+public final class VmEngine
+    implements Activatable, Workload, Quiescable, Monitored, FailbackCheck.Source {
   @Override
   public String name() {
     return "kvm";
@@ -77,6 +80,19 @@ public final class VmEngine implements Activatable, Workload, Quiescable, Monito
   public Optional<HealthCheck> healthCheck(Layer layer, NodeName node, Cluster cluster) {
     Layer.Machine machine = machine(layer);
     return VmProbes.ready(machine).map(test -> ReadinessProbe.healthCheck(machine, test, cluster));
+  }
+
+  @Override
+  public List<FailbackCheck> failbackChecks(List<Layer> moving, NodeName node, Cluster cluster) {
+    return moving.stream()
+            .anyMatch(
+                layer ->
+                    layer instanceof Layer.Machine vm && Hypervisor.of(vm, cluster) instanceof Xen)
+        ? List.of(
+            new FailbackCheck(
+                List.of(Code.KVM_BOOTED_WITHOUT_XEN, Code.HA_NEEDS_REBOOT),
+                "grep -q control_d /proc/xen/capabilities || echo 'Xen does not run'"))
+        : List.of();
   }
 
   @Override

@@ -1,9 +1,11 @@
 package io.cairn.engine.node;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Alerting;
 import io.cairn.engine.Context;
 import io.cairn.engine.Engine;
+import io.cairn.engine.FailbackCheck;
 import io.cairn.engine.NewerScripts;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.ReleaseMarker;
@@ -11,9 +13,11 @@ import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
+import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -22,7 +26,7 @@ import java.util.stream.Stream;
  * <p>Provides {@code packages}, {@code hosts} and {@code time} of each node. Findings: {@code
  * NODE-xx}.
  */
-public final class NodeEngine implements Alerting {
+public final class NodeEngine implements Alerting, FailbackCheck.Source {
   private final NodeNeeds needs;
 
   /** Takes the engines whose layers need packages or kernel modules. */
@@ -77,13 +81,26 @@ public final class NodeEngine implements Alerting {
             node ->
                 Stream.concat(
                     NodeStates.of(context, node, needs).stream(),
-                    StartNeeds.state(node, context).stream()))
+                    Stream.of(
+                            StartNeeds.state(node, context),
+                            new OmissionRules(node, context).state())
+                        .flatMap(Optional::stream)))
         .toList();
   }
 
   @Override
   public List<Alert> alerts(NodeName node, Cluster cluster) {
     return StartNeeds.on(node, cluster).stream().map(StartNeeds::alert).toList();
+  }
+
+  @Override
+  public List<FailbackCheck> failbackChecks(List<Layer> moving, NodeName node, Cluster cluster) {
+    return Stream.concat(
+            Stream.of(new FailbackCheck(Code.NODE_UPGRADE_UNFINISHED, ReleaseMarker.SCRIPT)),
+            StartNeeds.on(node, cluster).stream()
+                .filter(each -> moving.contains(each.resource()))
+                .map(each -> new FailbackCheck(Code.NODE_CANNOT_START, each.alert().script())))
+        .toList();
   }
 
   @Override

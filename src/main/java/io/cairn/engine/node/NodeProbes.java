@@ -58,7 +58,9 @@ final class NodeProbes {
               SERVICES,
               "unit drbd.service; echo \"$enabled\""
                   + (hasLxc ? "\n" + LXC_WAITS : "")
-                  + StartNeeds.probe(starts),
+                  + StartNeeds.probe(starts)
+                  + "\n"
+                  + OmissionRules.probe(node, cluster),
               Stream.concat(Stream.of("drbd.service"), starts.stream().map(StartNeeds::primaryUnit))
                   .toList()));
     }

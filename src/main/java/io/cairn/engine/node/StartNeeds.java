@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the units of a resource's layers need from a standby itself. The survey and the alert run
- * the same script, start-needs.sh.
+ * What the units of a resource's layers need from a standby itself. The survey, the alert and
+ * failback run the same script, start-needs.sh.
  *
  * @param resource of a group, the first member
  */

@@ -95,7 +95,8 @@ record AgentSettings(Members members, NodeName node, Engines engines, NodeFacts 
                     HealthCheck::unit,
                     each -> "repair=" + Shell.quote(each.repair().orElseThrow())))
             .text()
-        + (members.haveFinalVote() ? "\nwitness_port=" + Qdevice.PORT + "\n" : "");
+        + (members.haveFinalVote() ? "\nwitness_port=" + Qdevice.PORT + "\n" : "")
+        + new Failback(members).setting();
   }
 
   private String networks(Layer.Drbd resource) {

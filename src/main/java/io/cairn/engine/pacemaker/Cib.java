@@ -36,6 +36,15 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
     return "cairn-avoid-" + resource.name();
   }
 
+  static String failback(Layer.Drbd resource) {
+    return "cairn-failback-" + resource.name();
+  }
+
+  /** The attribute of a banned node from which {@code cairn failover} has taken the resource. */
+  static String overruled(Layer.Drbd resource) {
+    return "cairn-overruled-" + resource.name();
+  }
+
   static String id(Layer.Drbd resource) {
     return CibElement.OURS + resource.name();
   }
@@ -159,7 +168,7 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
       String id = placed(resource);
       List<NodeName> having = members.cluster().nodesOf(resource);
       if (!resource.isShared()) {
-        all.addAll(preferences(resource, resource.prefer().orElse(having.getFirst())));
+        all.addAll(preferences(resource, members.preferred(resource)));
       }
       for (NodeName node : members.nodes()) {
         if (!having.contains(node)) {
@@ -250,6 +259,7 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
       group.forEach(each -> tests.add(new Test(replica(each), "eq", "uptodate")));
       tests.add(new Test("#uname", "eq", preferred.text()));
       group.forEach(each -> tests.add(new Test(trouble(each), "eq", "0")));
+      tests.add(new Test(failback(group.getFirst()), "eq", "yes"));
       all.add(rule(id, "failback", "300", tests.toArray(Test[]::new)));
     }
     return all;

@@ -79,7 +79,7 @@ record CibUpdate(Context context, Members members, boolean dropsWatchdogTimeout)
                         .map(
                             each ->
                                 "; Pacemaker then moves %s back to %s"
-                                    .formatted(each.name(), preferred(each)))
+                                    .formatted(each.name(), members.preferred(each)))
                         .collect(Collectors.joining()),
                 there.isEmpty()
                     ? "the CIB has no configuration of Cairn's"
@@ -116,12 +116,8 @@ record CibUpdate(Context context, Members members, boolean dropsWatchdogTimeout)
         .filter(
             resource ->
                 context.activeOn(resource).stream()
-                    .anyMatch(node -> !node.equals(preferred(resource))))
+                    .anyMatch(node -> !node.equals(members.preferred(resource))))
         .toList();
-  }
-
-  private NodeName preferred(Layer.Drbd resource) {
-    return resource.prefer().orElse(context.cluster().nodesOf(resource).getFirst());
   }
 
   /**

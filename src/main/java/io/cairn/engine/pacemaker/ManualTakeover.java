@@ -66,10 +66,14 @@ public record ManualTakeover(Context context, NodeName survivor) {
   /**
    * Marks these nodes as fenced, restores quorum, and vouches for the survivor's replicas.
    *
+   * @param promoted those of the resources that are not primary on the survivor yet
    * @param mayLoseData whether the operator has accepted data loss for a resource
    */
   public List<Step> steps(
-      List<NodeName> dead, List<Layer.Drbd> resources, Predicate<Layer.Drbd> mayLoseData) {
+      List<NodeName> dead,
+      List<Layer.Drbd> resources,
+      List<Layer.Drbd> promoted,
+      Predicate<Layer.Drbd> mayLoseData) {
     List<NodeName> fenced = dead.stream().distinct().filter(members()::contains).toList();
     if (!isMember() || fenced.isEmpty()) {
       return List.of();
@@ -91,6 +95,12 @@ public record ManualTakeover(Context context, NodeName survivor) {
                 resources.stream()
                     .filter(this::manages)
                     .map(each -> vouch(each, mayLoseData.test(each)))
+                    .toList())
+            .runs(
+                promoted.stream()
+                    .filter(
+                        each -> manages(each) && context.cluster().policy().witness().isPresent())
+                    .map(each -> recordOverruled(each, fenced.getFirst()))
                     .toList())
             .provides(Condition.member(survivor))
             .build());
@@ -121,6 +131,13 @@ public record ManualTakeover(Context context, NodeName survivor) {
         echo operator > /run/cairn/pacemaker/current-%s"""
             .formatted(
                 mayLoseData ? ban + " --delete > /dev/null" : refusal, survivor, resource.name()));
+  }
+
+  /** The CIB's copy of the {@link WitnessBlock}; the node agent deletes it with the ban. */
+  private static Command recordOverruled(Layer.Drbd resource, NodeName dead) {
+    return Command.script(
+        "crm_attribute --node %s --name %s --update yes --lifetime forever"
+            .formatted(dead, Cib.overruled(resource)));
   }
 
   /** Bans the peer, as the fence-peer handler does before DRBD writes alone. */

@@ -67,6 +67,10 @@ record Members(Cluster cluster) {
         .anyMatch(subnet -> subnet.contains(address) && !subnet.contains(first));
   }
 
+  NodeName preferred(Layer.Drbd resource) {
+    return resource.prefer().orElse(cluster.nodesOf(resource).getFirst());
+  }
+
   Optional<NodeName> witness() {
     return cluster.policy().witness();
   }

@@ -40,6 +40,9 @@ public final class PacemakerEngine implements NodeLifecycle, Measured {
     probes.add(SimulatedFailure.PROBE);
     probes.add(Probe.file(CorosyncConfig.PATH));
     probes.add(Probe.file(Scripts.SETTINGS));
+    if (!new Failback(members).resources().isEmpty()) {
+      probes.add(Probe.file(Failback.PATH));
+    }
     Scripts.fixed(members).forEach(file -> probes.add(file.probe()));
     Daemons.sbdFiles(members).forEach(file -> probes.add(file.probe()));
     return List.copyOf(probes);

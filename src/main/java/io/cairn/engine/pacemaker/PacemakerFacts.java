@@ -100,6 +100,11 @@ record PacemakerFacts(
     return words.contains("decides");
   }
 
+  /** Whether the probe has answered, and Pacemaker is not in charge of the node. */
+  boolean isNew() {
+    return after("corosync.service ").findAny().isPresent() && !decides();
+  }
+
   boolean hasPassword(FenceDevice device) {
     return words.contains("board " + device.key());
   }
@@ -198,11 +203,20 @@ record PacemakerFacts(
 
   /** Whether the CIB marks that node's replica as outdated. */
   boolean isBehind(NodeName node, Layer.Drbd resource) {
+    return hasPermanentAttribute(node, Cib.behind(resource));
+  }
+
+  /** Whether that ban follows from {@code cairn failover}. */
+  boolean isOverruled(NodeName node, Layer.Drbd resource) {
+    return isBehind(node, resource) && hasPermanentAttribute(node, Cib.overruled(resource));
+  }
+
+  private boolean hasPermanentAttribute(NodeName node, String name) {
     return configuration.stream()
         .flatMap(all -> all.all("node").stream())
         .filter(known -> node.text().equals(known.attributes().get("uname")))
         .flatMap(known -> known.all("nvpair").stream())
-        .anyMatch(pair -> Cib.behind(resource).equals(pair.attributes().get("name")));
+        .anyMatch(pair -> name.equals(pair.attributes().get("name")));
   }
 
   /** The node on which the resource is active. */

@@ -2,6 +2,7 @@ package io.cairn.engine.pacemaker;
 
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
+import io.cairn.engine.DiskState;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
@@ -39,6 +40,18 @@ public final class PacemakerOperations {
 
   static Optional<PacemakerFacts> seen(NodeName node, Context context) {
     return context.facts(node).map(PacemakerFacts::of);
+  }
+
+  static boolean isInSync(Layer.Drbd resource, Context context) {
+    return context.engines().of(resource).states(context).stream()
+        .filter(state -> state.layer().equals(resource.name()))
+        .allMatch(
+            state ->
+                state
+                    .replica()
+                    .filter(
+                        replica -> replica.isConnected() && replica.disk() == DiskState.UP_TO_DATE)
+                    .isPresent());
   }
 
   /** The fence devices whose password no node has; otherwise a plan copies it between nodes. */

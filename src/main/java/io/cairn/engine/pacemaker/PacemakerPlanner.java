@@ -41,6 +41,7 @@ record PacemakerPlanner(Context context, Members members) {
           .toList();
     }
     List<Step> steps = new ArrayList<>(keys());
+    steps.addAll(new WitnessBlock(context).steps());
     members
         .witness()
         .ifPresent(witness -> steps.addAll(new Qdevice(context, members, witness).steps()));

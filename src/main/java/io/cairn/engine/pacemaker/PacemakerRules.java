@@ -5,7 +5,6 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.AdminStates;
 import io.cairn.engine.Context;
-import io.cairn.engine.DiskState;
 import io.cairn.engine.Health;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.fact.AdminState;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,7 +51,7 @@ record PacemakerRules(Context context, Members members) {
               .saw("corosync or pacemaker is not active", "both")
               .because("There is no failover if another node fails.", howToStart(node, seen)));
     }
-    List<Finding> findings = new QuorumRules(members, node, seen).all();
+    List<Finding> findings = new QuorumRules(members, node, seen, new WitnessBlock(context)).all();
     findings.addAll(new BanRules(members, node, context.facts(node).orElseThrow()).all());
     for (Layer.Drbd resource : members.resources()) {
       seen.startFailure(resource).ifPresent(why -> findings.add(startFailed(node, resource, why)));
@@ -87,6 +87,8 @@ record PacemakerRules(Context context, Members members) {
                   "cairn apply sets it, as its last step. Delete any entry of your own for that option."));
     }
     findings.addAll(new OutageRules(context, members, node, seen).all());
+    new WitnessBlock(context).findings().forEach(findings::add);
+    new Failback(members).findings(seen).forEach(findings::add);
     seen.failures().forEach(failure -> findings.add(failed(failure, seen.isGivenUp(failure))));
     for (Layer.Drbd resource : members.resources()) {
       PlacementRules placement = new PlacementRules(context, resource, seen);
@@ -240,22 +242,10 @@ record PacemakerRules(Context context, Members members) {
         .saw(why, "two replicas that may take over")
         .because(
             "If the other node fails now, there is no failover.",
-            isInSync(resource)
+            PacemakerOperations.isInSync(resource, context)
                 ? "This ends a few seconds after the replicas are in sync. If it persists although they are, on any node:\n  crm_attribute --node %s --name %s --delete; crm_resource --cleanup"
                     .formatted(node, Cib.behind(resource))
                 : "Repair the disk or the connection, and let the resync finish. Do not delete a ban: it keeps stale data from being served.");
-  }
-
-  private boolean isInSync(Layer.Drbd resource) {
-    return context.engines().of(resource).states(context).stream()
-        .filter(state -> state.layer().equals(resource.name()))
-        .allMatch(
-            state ->
-                state
-                    .replica()
-                    .filter(
-                        replica -> replica.isConnected() && replica.disk() == DiskState.UP_TO_DATE)
-                    .isPresent());
   }
 
   private static Finding startFailed(NodeName node, Layer.Drbd resource, String why) {
@@ -268,7 +258,7 @@ record PacemakerRules(Context context, Members members) {
                 .formatted(resource.name(), node));
   }
 
-  private static Finding failed(CibElement failure, boolean isGivenUp) {
+  private Finding failed(CibElement failure, boolean isGivenUp) {
     String what =
         (failure.attributes().getOrDefault("op_key", "")
                 + " "
@@ -280,13 +270,29 @@ record PacemakerRules(Context context, Members members) {
             .saw(what, "a resource that can run there")
             .because(
                 "Pacemaker does not start it again on " + node(failure) + ".",
-                "When the cause is repaired, on any node:\n  crm_resource --cleanup")
+                "When the cause is repaired, on any node:\n  crm_resource --cleanup"
+                    + moveBack(failure))
         : Finding.note(Code.HA_RECOVERED)
             .at(Location.of(node(failure)))
             .saw(what, "no failures")
             .because(
                 "After three failures, Pacemaker does not start it again on that node.",
                 "For the cause, on " + node(failure) + ":\n  journalctl --identifier=cairn-stack");
+  }
+
+  private String moveBack(CibElement failure) {
+    return members.resources().stream()
+        .filter(
+            resource ->
+                !resource.isShared()
+                    && failure
+                        .attribute("op_key")
+                        .matches(Pattern.quote(Cib.id(resource)) + "_[a-z]+_\\d+"))
+        .map(
+            resource ->
+                "\nIf a layer has failed on the other node too, bring it back at once:\n  cairn move %s %s"
+                    .formatted(resource.name(), node(failure)))
+        .collect(Collectors.joining());
   }
 
   private static String node(CibElement failure) {

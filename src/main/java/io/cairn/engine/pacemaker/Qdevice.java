@@ -45,6 +45,7 @@ record Qdevice(Context context, Members members, NodeName witness) {
           """);
 
   private static final String SERVER = "corosync-qnetd.service";
+  static final String SERVER_DROP_INS = Units.path(SERVER) + ".d";
   private static final String SERVER_DB = "/etc/corosync/qnetd/nssdb";
   private static final String CA = SERVER_DB + "/qnetd-cacert.crt";
   private static final String CLIENT_DB = "/etc/corosync/qdevice/net/nssdb";
@@ -54,8 +55,9 @@ record Qdevice(Context context, Members members, NodeName witness) {
           "pacemaker:witness",
           """
           unit %1$s; echo "$active $enabled"
-          [ ! -s %2$s ] || sha256sum < %2$s | cut -c 1-12"""
-              .formatted(SERVER, CA),
+          [ ! -s %2$s ] || sha256sum < %2$s | cut -c 1-12
+          [ ! -d %3$s ] || systemctl show --property=DropInPaths %1$s"""
+              .formatted(SERVER, CA, SERVER_DROP_INS),
           List.of(SERVER));
 
   /** The node has a certificate that the witness accepts. */
@@ -100,7 +102,7 @@ record Qdevice(Context context, Members members, NodeName witness) {
   }
 
   private Optional<String> ca() {
-    return said().stream().skip(1).findFirst();
+    return said().stream().skip(1).filter(line -> !line.startsWith("DropInPaths=")).findFirst();
   }
 
   private Step serve() {

@@ -8,14 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The rules for one running node's witness, watchdog and Corosync links. */
-record QuorumRules(Members members, NodeName node, PacemakerFacts seen) {
+record QuorumRules(Members members, NodeName node, PacemakerFacts seen, WitnessBlock block) {
 
   List<Finding> all() {
     List<Finding> findings = new ArrayList<>();
     members
         .witness()
         .filter(_ -> seen.startsWithCorosync(Qdevice.UNIT) && !seen.reachesWitness())
-        .ifPresent(witness -> findings.add(noWitness(witness)));
+        .ifPresent(
+            witness -> findings.add(block.blocks(node) ? blocked(witness) : noWitness(witness)));
     if (seen.hasSoftdog()) {
       findings.add(softdog());
     }
@@ -41,6 +42,15 @@ record QuorumRules(Members members, NodeName node, PacemakerFacts seen) {
                     : ", and waits for you."),
             "Bring %s back; 'cairn apply' sets it up again. The cause, on %s:\n  journalctl -u corosync-qdevice"
                 .formatted(witness, node));
+  }
+
+  private Finding blocked(NodeName witness) {
+    return Finding.warning(Code.HA_WITNESS_BLOCKS_NODE)
+        .at(Location.of(node))
+        .saw(witness + " blocks this node, from which 'cairn failover' has taken over", "its vote")
+        .because(
+            "The block keeps the node from starting alone with its old data. Until it is lifted, the node cannot take over.",
+            "When both nodes are up:\n  cairn rejoin " + node);
   }
 
   private Finding unconfirmedWitness() {

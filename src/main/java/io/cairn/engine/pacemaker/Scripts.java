@@ -33,12 +33,13 @@ final class Scripts {
   /** All scripts, each after those that it sources: Pacemaker may run one at any moment. */
   static List<ManagedFile> all(Members members, NodeName node, Engines engines, NodeFacts facts) {
     List<ManagedFile> all = new ArrayList<>();
+    new Failback(members).script(node, engines).ifPresent(all::add);
     all.add(new AgentSettings(members, node, engines, facts).file());
     all.addAll(fixed(members));
     return List.copyOf(all);
   }
 
-  /** All but the settings. */
+  /** Those that are the same on all nodes. */
   static List<ManagedFile> fixed(Members members) {
     List<ManagedFile> all = new ArrayList<>();
     if (!members.stackedResources().isEmpty()) {

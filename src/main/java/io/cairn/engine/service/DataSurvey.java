@@ -1,7 +1,9 @@
 package io.cairn.engine.service;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.engine.Alerting.Alert;
 import io.cairn.engine.Alerting.Notice;
+import io.cairn.engine.FailbackCheck;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Mobility;
@@ -70,6 +72,12 @@ public record DataSurvey(Layer.Service layer, List<String> moving, List<String> 
             layer.name() + " no longer has an unreplicated data path on " + node),
         prelude() + script("data-alert.sh").with("dropIn", ServiceUnit.path(layer)).text(),
         PATIENCE);
+  }
+
+  FailbackCheck failbackCheck() {
+    return new FailbackCheck(
+        Code.SERVICE_OTHER_DATA,
+        prelude() + script("data-failback.sh").with("unit", layer.unit()).text());
   }
 
   private String prelude() {

@@ -4,10 +4,12 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
+import io.cairn.engine.FailbackCheck;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
+import io.cairn.shell.Shell;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -42,8 +44,23 @@ record PortConflict(Layer.Service layer, Context context) {
         .orElse("");
   }
 
+  /** Only a wildcard address is the same on both nodes. */
+  static Optional<FailbackCheck> failbackCheck(
+      Layer.Service layer, NodeName node, Cluster cluster) {
+    return Optional.of(probe(layer, cluster).strip())
+        .filter(probe -> !probe.isEmpty() && !mayBeFreed(layer, node, cluster))
+        .map(
+            probe ->
+                new FailbackCheck(
+                    Code.SERVICE_PORT_IN_USE,
+                    "%s | grep -v -F %s | awk '$5 ~ /^(\\*|0.0.0.0|\\[::\\]):/ { print \"another program listens on \" $5 }'"
+                        .formatted(
+                            probe,
+                            Shell.quote("/" + layer.unit().replaceFirst("\\.service$", "")))));
+  }
+
   Optional<Finding> finding(NodeName node) {
-    if (context.activeOn(layer).contains(node) || mayBeFreed(node)) {
+    if (context.activeOn(layer).contains(node) || mayBeFreed(layer, node, context.cluster())) {
       return Optional.empty();
     }
     List<Socket> needed =
@@ -67,8 +84,7 @@ record PortConflict(Layer.Service layer, Context context) {
   }
 
   /** Of two layers of which one yields, only one runs on a node. */
-  private boolean mayBeFreed(NodeName node) {
-    Cluster cluster = context.cluster();
+  private static boolean mayBeFreed(Layer.Service layer, NodeName node, Cluster cluster) {
     return cluster.yieldsTo(layer).isPresent()
         || cluster.downFrom(layer).stream()
             .anyMatch(

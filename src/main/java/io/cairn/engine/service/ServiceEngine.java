@@ -1,9 +1,11 @@
 package io.cairn.engine.service;
 
+import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Activatable;
 import io.cairn.engine.Alerting;
 import io.cairn.engine.Context;
+import io.cairn.engine.FailbackCheck;
 import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.NodeLifecycle;
@@ -28,7 +30,7 @@ import java.util.stream.Stream;
 
 /** The engine for services from the distribution's packages. */
 public final class ServiceEngine
-    implements Activatable, Workload, NodeLifecycle, Monitored, Alerting {
+    implements Activatable, Workload, NodeLifecycle, Monitored, Alerting, FailbackCheck.Source {
   @Override
   public String name() {
     return "service";
@@ -68,13 +70,33 @@ public final class ServiceEngine
   @Override
   public Optional<String> fingerprint(Layer layer, Cluster cluster) {
     Layer.Service service = service(layer);
-    String version =
-        PostgresqlClusters.appliesTo(service, cluster)
-            ? PostgresqlClusters.fingerprint(service, cluster)
-            : MajorVersions.fingerprint(service);
+
     return Optional.of(
         "%s\n{\n%s} | sed -n '/^certificate expired /p'"
-            .formatted(version, Certificates.probe(service)));
+            .formatted(version(service, cluster), Certificates.probe(service)));
+  }
+
+  private static String version(Layer.Service service, Cluster cluster) {
+    return PostgresqlClusters.appliesTo(service, cluster)
+        ? PostgresqlClusters.fingerprint(service, cluster)
+        : MajorVersions.fingerprint(service);
+  }
+
+  @Override
+  public List<FailbackCheck> failbackChecks(List<Layer> moving, NodeName node, Cluster cluster) {
+    List<FailbackCheck> checks = new ArrayList<>();
+    for (Layer.Service service : ServiceProbes.only(moving)) {
+      if (ServiceUnit.hasMovingData(service, cluster)) {
+        checks.add(
+            new FailbackCheck(
+                List.of(Code.SERVICE_OTHER_DATABASE, Code.SERVICE_OLDER_VERSION),
+                "{\necho '%s starts as'\n%s\n} | paste -s -d ' '"
+                    .formatted(service.name(), version(service, cluster))));
+      }
+      DataSurvey.of(service, cluster).map(DataSurvey::failbackCheck).ifPresent(checks::add);
+      PortConflict.failbackCheck(service, node, cluster).ifPresent(checks::add);
+    }
+    return checks;
   }
 
   @Override

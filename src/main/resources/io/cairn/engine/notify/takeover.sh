@@ -55,17 +55,17 @@ check_takeovers() { each_resource check_takeover; }
 check_standby() {
   layer=$1 key=standby-$1
   is_time_for "$key" && facts=$(timeout 60 sh -c "$3" 2> /dev/null) || return 0
+  [ ! -e "@markers@$layer" ] || read -r facts _ < "@markers@$layer"
   own=$(printf %s "$facts" | cksum | tr ' ' -)
   timeout 20 attrd_updater --private --name "cairn-starts-$layer" --update "$own" > /dev/null 2>&1 || return 0
   values=$(timeout 20 attrd_updater --query --all --name "cairn-starts-$layer" 2> /dev/null | grep ' value="[0-9]' | grep -v " host=\"$self\"") || return 0
   if printf '%s\n' "$values" | grep -q -v " value=\"$own\""; then
-    [ ! -e "@markers@$layer" ] || return 0
     # longer than the other node may need to notice the same change
     is_due "$key" 360 && select_resource "$2" '' '' '' '' && is_primary &&
       raise "$key" standby-differs warning "$layer" "the standby of $layer differs from $self" \
-        'The nodes have different PostgreSQL clusters or major versions, or a certificate has expired on only one of them.' 'cairn status'
+        'The nodes have different PostgreSQL clusters or major versions. Or, on only one of them, a certificate has expired, or the layer is stopped or paused.' 'cairn status'
   elif is_over "$key"; then
-    resolve "$key" standby-matches "$layer" "the nodes of $layer match again" 'Both would start the same service.'
+    resolve "$key" standby-matches "$layer" "the nodes of $layer match again" 'Both would start the same service, or both have it stopped or paused.'
   fi
 }
 

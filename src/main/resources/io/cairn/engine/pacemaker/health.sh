@@ -137,6 +137,33 @@ is_starved() {
   return 1
 }
 
+# Prints each device whose clients (ap) wait for the peer (pe), with its write ticks, which grow when a write completes
+# (DRBD User's Guide 8.4, "Performance indicators"; Linux, Documentation/block/stat.rst).
+pending_on_peer() {
+  while read -r key rest; do
+    case $rest in
+      *' pe:'[1-9]*' ap:'[1-9]*) read -r _ _ _ _ _ _ _ ticks _ < "/sys/block/drbd$number/stat" && echo "$number $ticks" ;;
+      cs:*) number=${key%:} ;;
+    esac
+  done < /proc/drbd
+}
+
+# DRBD waits for a peer whose disk hangs for 'timeout' times 'ko-count' (drbd.conf(5)), and shows no suspension meanwhile.
+# The answer holds for one more round, since the wait may end during a check.
+waits_for_peer() {
+  if [ -z "$peer_stalls" ]; then
+    peer_stalls=no sample=$(pending_on_peer)
+    if [ -n "$sample" ] && sleep 2 && pending_on_peer | grep -q -x -F "$sample"; then
+      (say warning 'writes wait for the peer: this time does not count against a health check') # keeps $last_words
+      peer_stalls=yes
+      : > "$run/peer-stalled-$resource"
+    elif rm "$run/peer-stalled-$resource" 2> /dev/null; then
+      peer_stalls=yes
+    fi
+  fi
+  [ "$peer_stalls" = yes ]
+}
+
 # Until its first answer a service has five minutes, as in 'cairn apply'. 75: it is alive, and still recovers its data.
 judge_check() {
   result=late reason=''
@@ -148,6 +175,7 @@ judge_check() {
     late:*.mount) return ;;
     *.mount) fail fatal "is not writable: $reason"; return ;;
   esac
+  ! waits_for_peer || { rm -f "$run/silent-$unit"; pending=yes; return; }
   since=$begun
   if [ -s "$run/silent-$unit" ]; then read -r since < "$run/silent-$unit"; else echo "$since" > "$run/silent-$unit"; fi
   read_tolerance "$unit"
@@ -166,7 +194,7 @@ is_stopped_or_paused() {
 
 # Sets $failed to words KIND:UNIT, where KIND is ended, silent or fatal; and $pending if a result is still outstanding.
 examine() { # [units-only]
-  failed='' pending='' checked='' mounts=''
+  failed='' pending='' checked='' mounts='' peer_stalls=''
   read_clock
   examined=''
   for unit in $(units); do

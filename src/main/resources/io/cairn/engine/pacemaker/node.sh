@@ -5,6 +5,7 @@
 #   cairn-replica-RESOURCE   see judge_replica; "unusable" keeps the resource off the node
 #   cairn-trouble-RESOURCE   the sum of 4: a client network has no carrier, 2: its ping fails, 1: no local data
 #   cairn-avoid-RESOURCE     "yes" while the peer is better off: the resource moves there if it can
+#   cairn-failback-RESOURCE  on the preferred node "yes", "withheld" or "no"; on its peer, the checksums that decide this
 # shellcheck disable=SC2154
 # shellcheck source=/dev/null
 . /usr/local/lib/cairn/replica.sh
@@ -98,6 +99,43 @@ compare_with_peer() {
   fi
 }
 
+# Each line of this node's survey must be in that of the primary.
+judge_failback() {
+  theirs=$(attrd_updater --query --node "$peer" --name "cairn-failback-$resource" 2> /dev/null |
+    sed -n 's/.* value="\([0-9.]*\)".*/\1/p')
+  [ -n "$theirs" ] || { publish "cairn-failback-$resource" no; return; }
+  while read -r sum line; do
+    case .$theirs in *".$sum."*) continue ;; esac
+    publish "cairn-failback-$resource" withheld && say warning "no failback, because this is true here, and not on $peer: $line"
+    return
+  done < "$survey"
+  publish "cairn-failback-$resource" yes
+}
+
+# $failback has words RESOURCE:PREFERRED-NODE. The surveys begin after the resync, so that none is older than a node's
+# return. They run in the background, because the proofs rely on this agent's interval.
+offer_failback() {
+  case " ${failback:-} " in
+    *" $resource:$self "*) roles=Secondary/Primary ;;
+    *" $resource:"*) roles=Primary/Secondary ;;
+    *) return 0 ;;
+  esac
+  survey=$run/survey-$resource
+  case $state in
+    "cs:Connected ro:$roles ds:UpToDate/UpToDate "*)
+      is_recent "$survey" 1 ||
+        setsid --fork flock --nonblock "$survey.lock" sh /usr/local/lib/cairn/failback.sh "$resource" "$survey" < /dev/null > /dev/null 2>&1 ;;
+    *) [ ! -e "$survey" ] || rm -f "$survey" ;;
+  esac
+  if [ ! -s "$survey" ]; then
+    publish "cairn-failback-$resource" no
+  elif is_primary; then
+    publish "cairn-failback-$resource" "$(sed 's/ .*//' "$survey" | tr '\n' .)"
+  else
+    judge_failback
+  fi
+}
+
 # Never fails: the attributes are the result.
 report() {
   ping_all
@@ -113,6 +151,7 @@ report() {
     rate_trouble
     publish "cairn-trouble-$resource" $trouble
     compare_with_peer
+    offer_failback
   done
   confirm_witness
   # see read_proof
@@ -122,10 +161,12 @@ report() {
 
 case $1 in
   start)
-    rm -f "$run"/attribute-* "$run"/worse-*
+    rm -f "$run"/attribute-* "$run"/worse-* "$run"/survey-*
     : > "$run/member"
     report ;;
   stop)
+    # the attributes outlast a standby, during which the node may be changed
+    for each in ${failback:-}; do publish "cairn-failback-${each%:*}" no; done
     # from here on a ban might not reach this node
     rm -f "$run/member" "$run"/current-* ;;
   monitor)

@@ -30,6 +30,7 @@ is_peer_diskless() { case $state in *'/Diskless '* | *'/Failed '*) ;; *) return 
 # Any primary resource of the node: a stacked one shows no flag while the one below it is suspended.
 is_suspended() { [ -n "$suspended" ]; }
 is_member() { crm_node --partition | tr ' ' '\n' | grep -qxF "$1"; }
+is_recent() { [ -n "$(find "$1" -mmin "-$2" 2> /dev/null)" ]; } # FILE MINUTES
 
 # A ban is the permanent node attribute cairn-behind-RESOURCE, set by the peer before it writes alone.
 # False while the CIB cannot be read: crm_attribute exits with 105 then, as for a missing attribute, but prints no default.
@@ -47,7 +48,9 @@ ban_peer() {
   ) 7> "$run/ban-$resource.lock"
 }
 
+# The first attribute is the record of a 'cairn failover'.
 lift_ban() {
+  crm_attribute --node "$peer" --name "cairn-overruled-$resource" --delete > /dev/null 2>&1
   crm_attribute --node "$peer" --name "cairn-behind-$resource" --delete > /dev/null 2>&1 && rm -f "$bans/$resource"
 }
 

@@ -3,12 +3,15 @@
 # shellcheck disable=SC2154
 export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 # PAIRS
-resource=${OCF_RESKEY_resource:-}
+# the stop of a deleted resource that Pacemaker has only probed gets no parameters, and its failure would fence the node
+resource=${OCF_RESKEY_resource:-${OCF_RESOURCE_INSTANCE#cairn-}}
 target=cairn-$resource.target
 primary=cairn-primary-$resource.service
 mark=/var/lib/cairn/holder/$resource
 # Pacemaker forgets a failed start after its failure-timeout, without a retry. This file stays until the stack has run here.
 start_failure=/var/lib/cairn/pacemaker/start-failed-$resource
+# The uptime at which the peer gets another try, and the seconds of the last wait.
+retry=/run/cairn/pacemaker/retry-$resource
 
 load() {
   for library in replica health cluster; do
@@ -85,8 +88,6 @@ recover() { # KIND UNIT
   restart "$2"
 }
 
-is_recent() { [ -n "$(find "$1" -mmin "-$2" 2> /dev/null)" ]; } # FILE MINUTES
-
 # The disk of a stacked resource is another resource, and its peer is the third node.
 is_stacked() { case " $resources " in *" $resource "*) return 1 ;; esac; }
 
@@ -110,14 +111,27 @@ report_failure() { # REASON
   give_up "$1"
 }
 
-# The peer's fail count expires, so a unit keeps this verdict until it has not failed for ten minutes, or the peer reboots.
+read_retry() {
+  due=0 waited=0
+  [ ! -s "$retry" ] || read -r due waited < "$retry"
+}
+
+# The peer's fault may pass, so this verdict ends. But each try stops the other layers too: the wait begins at five
+# minutes, and grows fourfold up to a day.
 has_failed_on_both() {
   theirs=$(peer_attribute failed)
   for failure in $failed; do
     case $theirs in *":${failure#*:} "*) ;; *) return 1 ;; esac
-    is_recent "$run/broken-${failure#*:}" 10 || is_peer_at_migration_threshold || return 1
-    touch "$run/broken-${failure#*:}"
   done
+  read_retry
+  read_clock
+  if [ "$due" = 0 ]; then
+    is_peer_at_migration_threshold || return 1
+    waited=$((waited == 0 ? 300 : waited < 21600 ? 4 * waited : 86400))
+    due=$((now + waited))
+  fi
+  echo "$due $waited" > "$retry"
+  [ "$now" -lt "$due" ]
 }
 
 # After failures on both nodes, Pacemaker would leave all layers stopped, and the files that need repair unmounted.
@@ -128,7 +142,7 @@ is_failover_useless() {
   elif is_stacked || [ "${OCF_RESKEY_CRM_meta_clone_max:-1}" -gt 1 ]; then
     return 1
   elif has_failed_on_both; then
-    say err "failed on $peer too: the other layers stay up"
+    say err "failed on $peer too: the other layers stay up, and $peer is not tried again for $((due - now)) s"
   else
     ! can_peer_take_over && say err "$peer cannot take over: the other layers stay up"
   fi
@@ -173,6 +187,21 @@ needs_fencing() {
   [ -z "$(ls /run/cairn/paused 2> /dev/null)" ] && (can_all_fail_over)
 }
 
+record_failure() { # REASON
+  [ "$(systemctl is-system-running)" = stopping ] || printf '%s\n' "$1" "$failed" > "$start_failure"
+}
+
+# Nothing has failed. That proves nothing about a unit that is stopped or paused, or that still recovers its data.
+forget_failures() {
+  [ ! -e "$retry" ] || is_recent "$retry" 10 || rm -f "$retry"
+  [ -e "$start_failure" ] && [ -z "$pending" ] || return 0
+  for unit in $checked; do [ -e "$run/answered-$unit" ] || return 0; done
+  for unit in $(units); do
+    if is_stopped_or_paused "$unit" && grep -q -F -e "$unit" "$start_failure"; then return 0; fi
+  done
+  rm -f "$start_failure"
+}
+
 monitor() {
   is_active || return 7
   # suspended I/O is not a failure, and its duration does not count as time without an answer
@@ -185,10 +214,9 @@ monitor() {
   fi
   ! needs_fencing || { give_up; return 1; }
   examine
-  [ -n "$failed$pending" ] || [ ! -e "$start_failure" ] || rm -f "$start_failure"
-  [ -n "$failed" ] || return 0
+  [ -n "$failed" ] || { forget_failures; return 0; }
   reason=$last_words stays=''
-  ! is_failover_useless || stays=yes
+  ! is_failover_useless || { stays=yes; record_failure "$reason"; }
   for failure in $failed; do
     recover "${failure%%:*}" "${failure#*:}" || [ -n "$stays" ] || { report_failure "$reason"; return 1; }
   done
@@ -238,14 +266,16 @@ start() {
     promote || { rm -f "$mark"; give_up 'DRBD cannot be promoted'; return 1; }
   fi
   for unit in $(units); do forget_checks "$unit"; done
+  # the time on the peer is no time without a failure
+  [ ! -e "$retry" ] || touch "$retry"
   # with a timeout, because a unit in a restart loop keeps the job open
   timeout 30 systemctl start -- "$target"
   while examine; [ -z "$failed" ] && [ -n "$pending" ]; do sleep 1; done
-  if [ -n "$failed" ] && ! is_failover_useless; then
-    [ "$(systemctl is-system-running)" = stopping ] || echo "$last_words" > "$start_failure"
-    report_failure "$last_words"
-    return 1
-  fi
+  [ -n "$failed" ] || return 0
+  record_failure "$last_words"
+  # a failback must not rely on a survey from before this failure
+  rm -f "$run/survey-$resource"
+  is_failover_useless || { report_failure "$last_words"; return 1; }
 }
 
 # A process with an open file must not get the node fenced, which is what a failed stop does. If the kernel holds the
@@ -289,6 +319,8 @@ end_work_in_progress() { # UNIT
 
 stop() {
   ! needs_fencing || { give_up; return 1; }
+  read_retry
+  [ "$due" = 0 ] || echo "0 $waited" > "$retry"
   over=$(units)
   # of a mounted unit, systemd shows the source from the mount table (src/core/dbus-mount.c)
   devices=$(for unit in $over; do case $unit in *.mount) systemctl show --property=What --value -- "$unit" ;; esac; done)

@@ -185,8 +185,12 @@ class DecisionsTest {
       boolean failback, String replica, int trouble, String where) throws Exception {
     String text = text(new String[] {"a", "b"}, new String[] {"r0=a b"});
     Members members = new Members(parsed(text + "failback: " + failback + "\n"));
-    String back = "a:cairn-replica-r0=%s a:cairn-trouble-r0=%d".formatted(replica, trouble);
+    String back =
+        "a:cairn-failback-r0=yes a:cairn-replica-r0=%s a:cairn-trouble-r0=%d"
+            .formatted(replica, trouble);
     assertThat(after(members, "a:cairn-replica-r0=unusable", back)).isEqualTo(where);
+    assertThat(after(members, "a:cairn-replica-r0=unusable", back.replace("=yes", "=withheld")))
+        .isEqualTo("on b");
   }
 
   /** A service needs r0 and r1, which run on a. */
@@ -212,7 +216,7 @@ class DecisionsTest {
   void aGroupFailsBackWhenAllItsResourcesAreInSync(String second, String where) throws Exception {
     Members members = group("failback: true\n");
     String back =
-        "a:cairn-replica-r0=uptodate a:cairn-trouble-r0=0 a:cairn-trouble-r1=0 a:cairn-replica-r1="
+        "a:cairn-failback-r0=yes a:cairn-replica-r0=uptodate a:cairn-trouble-r0=0 a:cairn-trouble-r1=0 a:cairn-replica-r1="
             + second;
     assertThat(line("then", members, simulated(members, "a:cairn-replica-r0=unusable", back)))
         .isEqualTo("then: r0 %1$s, r1 %1$s\n".formatted(where));

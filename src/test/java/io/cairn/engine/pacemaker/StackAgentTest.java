@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,7 +137,7 @@ class StackAgentTest {
     Path record = folder.resolve("var/lib/cairn/pacemaker/start-failed-r0");
     service("failed", 0);
     node.run("stack.sh", "start");
-    assertThat(record).hasContent("db.service does not run");
+    assertThat(record).hasContent("db.service does not run\n ended:db.service");
     service("active", 0);
     node.program("ask", "exit 1");
     monitorAt(1000);
@@ -144,6 +145,56 @@ class StackAgentTest {
     node.program("ask", "");
     monitorAt(1010);
     assertThat(record).doesNotExist();
+  }
+
+  @Test
+  void aFailedStartIsOnRecordAlsoWithoutAFailoverAndWhileTheLayerIsStoppedOrStarting()
+      throws Exception {
+    Path record = folder.resolve("var/lib/cairn/pacemaker/start-failed-r0");
+    String stopped = "etc/systemd/system/db.service.d/cairn-state-db.conf";
+    service("failed", 0);
+    node.program("crm_standby", "echo on");
+    assertThat(node.run("stack.sh", "start")).isZero();
+    node.write(stopped, "");
+    monitorAt(1000);
+    Files.delete(folder.resolve(stopped));
+    service("active", 0);
+    node.program("ask", "exit 75");
+    monitorAt(1010);
+
+    assertThat(record).content().startsWith("db.service does not run\n");
+  }
+
+  @Test
+  void thePeerIsTriedAgainAtGrowingIntervals() throws Exception {
+    service("failed", 0);
+    int now = 1000;
+    for (int wait : List.of(300, 1200, 4800, 19_200, 76_800, 86_400)) {
+      node.program("crm_failcount", "echo 3");
+      assertThat(node.run("stack.sh", "start")).isZero();
+      node.program("crm_failcount", "echo 0");
+      node.write("run/cairn/pacemaker/restarted-db.service", "");
+      now += wait;
+      assertThat(monitorAt(now - 1)).isZero();
+      assertThat(monitorAt(now)).isEqualTo(1);
+      node.run("stack.sh", "stop");
+    }
+  }
+
+  /** Between the two samples, the second command completes a write. */
+  @ParameterizedTest
+  @CsvSource({"true, false", "echo 0 0 0 0 0 0 0 $$ 0 > sys/block/drbd7/stat, true"})
+  void timeInWhichThePeerCompletesNoWriteDoesNotCount(String meanwhile, boolean isRestarted)
+      throws Exception {
+    monitorAt(1000);
+    node.program("ask", "exit 1");
+    node.program("sleep", "[ $1 != 2 ] || " + meanwhile);
+    node.write("sys/block/drbd7/stat", "0 0 0 0 0 0 0 0 0\n");
+    requests(PRIMARY, 4, "lo:0 pe:2 ua:0 ap:2");
+    monitorAt(1010);
+    monitorAt(1050);
+
+    assertThat(node.calls().contains(RESTART)).isEqualTo(isRestarted);
   }
 
   @Test

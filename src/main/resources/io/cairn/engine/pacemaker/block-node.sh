@@ -1,0 +1,24 @@
+## On the witness: keeps corosync-qnetd from hearing one node. systemd's own filter needs no package and no restart, is in
+## force before the daemon listens, and survives a flush of the firewall (systemd.resource-control(5), IPAddressDeny=).
+refuse() { echo "$1" >&2; exit 1; }
+addresses() { for host; do timeout 5 getent ahosts "$host" | cut -d ' ' -f 1; done | sort -u; }
+without() { printf '%s\n' "$1" | grep -v -x -F -e "$2" || true; }
+own=$(addresses @hosts@) other=$(addresses @peerHosts@)
+blocked=$(without "$own" "$other")
+[ -n "$blocked" ] || refuse 'the node has no address of its own'
+## the format is that of qnetd-ipc-cmd.c
+clients=$(timeout 10 corosync-qnetd-tool -l -c @cluster@ | sed -n -E 's/.*Client address:\s*(::ffff:)?(.*):[0-9]+$/\2/p')
+unknown=$(without "$(without "$clients" "$blocked")" "$(without "$other" "$own")")
+[ -z "$unknown" ] || refuse "a node connects from $unknown, which is not its own address in the cluster file"
+## without BPF, as in many containers, systemd only logs a warning
+timeout 30 systemd-run --quiet --wait --collect --property=IPAddressDeny=any bash -c '! echo > /dev/udp/127.0.0.1/9' ||
+  refuse 'systemd cannot filter addresses on this host'
+[ -z "$(systemctl show --property=IPAddressAllow --value corosync-qnetd.service)" ] ||
+  refuse 'IPAddressAllow= of corosync-qnetd.service would override the block'
+file=@dropIn@
+mkdir -p "${file%/*}"
+{ printf '%s\n' @header@; printf '%s\n' "$blocked" | sed 's/^/IPAddressDeny=/'; } > "$file.new"
+sync "$file.new"
+mv -f "$file.new" "$file"
+sync "${file%/*}" /etc/systemd/system
+systemctl daemon-reload
