@@ -132,7 +132,10 @@ public record MaintainNode(Invocation invocation, String name, boolean offline) 
     }
     for (Layer.Drbd away : Recovery.awayFromHome(context, node)) {
       if (Move.failsBack(context.cluster(), away)) {
-        session.say("Pacemaker moves " + away.name() + " back ('failback: true').");
+        session.say(
+            "Pacemaker moves "
+                + away.name()
+                + " back ('failback: true'), unless the nodes differ (HA-29).");
         continue;
       }
       switch (Move.plan(onceRejoined(session, node), away, node, mode)) {

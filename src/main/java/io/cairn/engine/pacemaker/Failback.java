@@ -95,6 +95,24 @@ record Failback(Members members) {
     return checks;
   }
 
+  /**
+   * The resource for which that node is still comparing itself with its peer: a move may follow at
+   * any moment.
+   */
+  Optional<Layer.Drbd> pending(NodeName node, PacemakerFacts seen) {
+    return resources().stream()
+        .filter(resource -> members.preferred(resource).equals(node))
+        .filter(
+            resource ->
+                seen.holder(resource.name())
+                    .filter(holder -> !holder.equals(node.text()))
+                    .isPresent())
+        .filter(
+            resource -> seen.attribute(node, Cib.replica(resource)).equals(Optional.of("uptodate")))
+        .filter(resource -> seen.attribute(node, Cib.failback(resource)).equals(Optional.of("no")))
+        .findFirst();
+  }
+
   /** A note, because the cause has its own finding. */
   Stream<Finding> findings(PacemakerFacts seen) {
     return resources().stream()

@@ -366,6 +366,15 @@ record PacemakerRules(Context context, Members members) {
   private NodeState state(NodeName node, PacemakerFacts seen) {
     List<Finding> findings = on(node);
     Optional<Finding> trouble = trouble(findings);
+    Optional<Layer.Drbd> returning = new Failback(members).pending(node, seen);
+    if (trouble.isEmpty() && returning.isPresent()) {
+      return new NodeState(
+          node,
+          "pacemaker",
+          Health.BUSY,
+          "checking whether " + returning.get().name() + " can fail back",
+          findings);
+    }
     String sees =
         members.nodes().stream()
             .filter(seen::sees)

@@ -20,10 +20,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FailbackTest {
   private static final String LAYERS =
@@ -103,5 +106,25 @@ class FailbackTest {
   private static Cluster withFailback() throws IOException {
     String text = Files.readString(Path.of("examples/ha.yaml")) + "failback: true\n";
     return ((ParseResult.Parsed) ClusterFile.parse("cluster.yaml", text)).file().cluster();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"no, true, 0", "withheld, false, 1", "yes, false, 0"})
+  void aComparisonIsPendingUntilItsVerdict(String verdict, boolean isPending, int notes)
+      throws IOException {
+    Failback failback = new Failback(new Members(withFailback()));
+    PacemakerFacts seen =
+        new PacemakerFacts(
+            Set.of(),
+            Optional.empty(),
+            CibElement.parse(
+                """
+        <pacemaker-result><resource id="cairn-r0"><node name="db2"/></resource><node name="db1">
+        <attribute name="cairn-replica-r0" value="uptodate"/><attribute name="cairn-failback-r0" value="%s"/>
+        </node></pacemaker-result>"""
+                    .formatted(verdict)));
+
+    assertThat(failback.pending(new NodeName("db1"), seen).isPresent()).isEqualTo(isPending);
+    assertThat(failback.findings(seen)).hasSize(notes);
   }
 }
