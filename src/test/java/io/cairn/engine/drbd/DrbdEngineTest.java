@@ -207,7 +207,12 @@ public class DrbdEngineTest {
             DrbdFacts.PROC_PROBE,
             Nodes.proc("cs:WFConnection ro:Primary/Unknown ds:UpToDate/DUnknown"));
     assertThat(ids(stack))
-        .containsExactly("r0/create-metadata@n2", "r0/up@n2", "r0/connect@n1", "r0/await-sync@n2");
+        .containsExactly(
+            "r0/prove-source@n1",
+            "r0/create-metadata@n2",
+            "r0/up@n2",
+            "r0/connect@n1",
+            "r0/await-sync@n2");
   }
 
   @Test

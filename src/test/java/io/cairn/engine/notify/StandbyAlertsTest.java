@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The alerts that a standby sends about itself, with manual failover. */
+/** The alerts about a standby that could not take over. */
 final class StandbyAlertsTest {
   private static final String FILE =
       WatchedNode.MANUAL.replace(
@@ -50,5 +50,24 @@ final class StandbyAlertsTest {
             120 warning service-changed: db has changed on db2 [cairn status]
             2.1
             """);
+  }
+
+  @Test
+  void aLayerThatIsStoppedOnOnlyOneNodeIsReported(@TempDir Path directory) throws IOException {
+    String file =
+        WatchedNode.AUTOMATIC.replace(
+            "backup:", "  db: { type: service, over: data, unit: db }\nbackup:");
+    assertThat(
+            new WatchedNode(directory, file, "db1")
+                .run(
+                    """
+        active; members 5 'A,V,NMW db1 (local)' 'A,V,NMW db2'
+        tool attrd_updater "host=\\"db2\\" value=\\"$(cksum < /dev/null | tr ' ' -)\\""
+        pass 420; echo stopping
+        mkdir -p /var/lib/cairn/state; echo 'stopped 1 root' > /var/lib/cairn/state/db
+        pass 600
+        """))
+        .matches(
+            "stopping\\n\\d+ warning standby-differs: the standby of db differs from db1 .*\\n");
   }
 }
