@@ -17,6 +17,7 @@ import io.cairn.host.ScriptOutcome;
 import io.cairn.operate.ClusterConnection;
 import io.cairn.operate.ManualFailover;
 import io.cairn.operate.Move;
+import io.cairn.operate.Refusal;
 import io.cairn.plan.Plan;
 import io.cairn.run.Journal;
 import io.cairn.run.RunEvent;
@@ -132,14 +133,18 @@ final class CommandPlans {
             context.engines(),
             List.of(new Survivor(product.survey().apply(log))),
             new Unwatched());
-    return ManualFailover.plan(
-                site, context, resource, TARGET, new ManualFailover.Word(Set.of(), loss))
-            instanceof ManualFailover.Feasibility.Possible takeover
-        ? Stream.concat(
-                new WitnessBlock(context).block(takeover.toBlock()).stream(),
-                takeover.plan().steps().stream())
-            .toList()
-        : List.of();
+    return switch (ManualFailover.plan(
+        site, context, resource, TARGET, new ManualFailover.Word(Set.of(), loss))) {
+      case ManualFailover.Feasibility.Possible takeover ->
+          Stream.concat(
+                  new WitnessBlock(context).block(takeover.toBlock()).stream(),
+                  takeover.plan().steps().stream())
+              .toList();
+      // as a refusal, this would silently remove every failover from the search
+      case ManualFailover.Feasibility.NoProof doubt ->
+          throw new AssertionError("the model's peer is off: " + doubt);
+      case ManualFailover.Feasibility.AlreadyThere _, Refusal _ -> List.of();
+    };
   }
 
   private Context context(List<Map<String, String>> replies) {
@@ -192,7 +197,7 @@ final class CommandPlans {
     @Override
     public ScriptOutcome run(String script, String input, Consumer<String> progress) {
       return new ScriptOutcome.Ended(
-          script.startsWith("ping ") ? new Reply(1, "", "") : new Reply(0, log, ""));
+          new Reply(0, script.contains(" ping ") ? "10.0.254.2 1\n10.1.0.6 1\n" : log, ""));
     }
 
     @Override
