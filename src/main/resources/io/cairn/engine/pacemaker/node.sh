@@ -37,10 +37,11 @@ ban_stale_peer() {
   esac
 }
 
-# DRBD's metadata keeps the ban even if the CIB is not saved, or is replaced by the peer's.
+# DRBD's metadata keeps the ban even if the CIB is not saved, or is replaced by the peer's. That includes a replica
+# which counts its peer as outdated: 'cairn failover' has overruled it.
 outdate_if_banned() {
   case $state in
-    *' ro:Secondary/Unknown ds:UpToDate/DUnknown '* | *' ro:Secondary/Unknown ds:Consistent/DUnknown '*)
+    *' ro:Secondary/Unknown ds:UpToDate/DUnknown '* | *' ro:Secondary/Unknown ds:UpToDate/Outdated '* | *' ro:Secondary/Unknown ds:Consistent/DUnknown '*)
       [ "$(ban_of "$self")" = yes ] && drbdadm outdate "$resource" > /dev/null 2>&1 && read_state ;;
   esac
 }
