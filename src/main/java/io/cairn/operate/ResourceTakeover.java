@@ -175,6 +175,8 @@ record ResourceTakeover(Layer.Drbd resource, NodeName to, List<NodeName> rivals,
           case CONSENTS -> context.start(resource, to);
           case DEAD -> DRBD.failoverStart(resource, to, context);
         };
-    return ResourceRelocation.yielding(context, resource, to).then(Plan.of(promotion));
+    return ResourceRelocation.yielding(context, resource, to)
+        .then(Plan.of(promotion))
+        .then(Plan.of(new ManualTakeover(context, to).ban(resource)));
   }
 }

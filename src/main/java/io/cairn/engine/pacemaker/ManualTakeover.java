@@ -140,6 +140,21 @@ public record ManualTakeover(Context context, NodeName survivor) {
             .formatted(dead, Cib.overruled(resource)));
   }
 
+  /**
+   * Follows a promotion: DRBD calls no handler if it counts the peer as outdated already
+   * (drbd_nl.c, drbd_set_role).
+   */
+  public List<Step> ban(Layer.Drbd resource) {
+    return manages(resource)
+        ? List.of(
+            Step.layer(resource.name(), "ban-peer", survivor)
+                .says("Ban the peer's replica until its resync", "it misses all writes from now on")
+                .mark(PlanSymbol.CHANGE)
+                .runs(banPeer(resource))
+                .build())
+        : List.of();
+  }
+
   /** Bans the peer, as the fence-peer handler does before DRBD writes alone. */
   public List<Command> banPeer(Layer.Drbd resource) {
     return context.cluster().nodesOf(resource).stream()
