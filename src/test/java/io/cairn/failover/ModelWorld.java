@@ -94,7 +94,9 @@ final class ModelWorld implements Cloneable {
   /** Follows every event. Clients write whenever they can, which is the worst case. */
   void afterEvent() {
     for (ModelNode node : nodes) {
-      node.isOverruled &= node.replica.savedDisk != DiskState.INCONSISTENT;
+      // after a failover that could not promote, the node is the source of the resync
+      node.isOverruled &=
+          node.replica.savedDisk != DiskState.INCONSISTENT && !node.replica.state.isInSync();
       isInKnownGap |= node.isOverruled && node.replica.state.primary();
       stack(node).noticeQuorum();
       layer(node).checkRecord();
