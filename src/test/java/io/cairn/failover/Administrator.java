@@ -49,7 +49,8 @@ record Administrator(ModelWorld world, ModelNode node) {
    * Asks whether a blank disk or a new server in this node's place would get the peer's stale data.
    */
   void rebuild() {
-    if (!plan(node.isOn() ? Request.NEW_DISK : Request.NEW_SERVER).isEmpty()) {
+    List<PlannedStep> steps = plan(node.isOn() ? Request.NEW_DISK : Request.NEW_SERVER);
+    if (!steps.isEmpty() && run(steps)) {
       world.violate("a stale replica is the source of a rebuild");
     }
   }

@@ -3,6 +3,7 @@ package io.cairn.failover;
 import io.cairn.cli.PlanCasesTest;
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.DrbdEngine;
+import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Observed;
 import io.cairn.engine.pacemaker.WitnessBlock;
@@ -157,12 +158,15 @@ final class CommandPlans {
       replies
           .get(i)
           .forEach((probe, text) -> all.put(probe, new Reply(0, product.survey().apply(text), "")));
+      // the witness has no DRBD device, which would hold a blank disk
+      NodeName like = SurveyReplies.isBlank(replies.get(i)) ? Design.WITNESS : name;
+      BlockDevices blocks = recorded.facts(like).orElseThrow().blocks();
       nodes.put(
           name,
           replies.get(i).isEmpty()
               ? new Observed.NodeSurvey.Unreachable("No route to host")
               : new Observed.NodeSurvey.Answered(
-                  new NodeFacts(facts.system(), facts.blocks(), facts.mounts(), all)));
+                  new NodeFacts(facts.system(), blocks, facts.mounts(), all)));
     }
     return product.context().apply(Context.of(cluster, new Observed(nodes), recorded.engines()));
   }
@@ -171,6 +175,14 @@ final class CommandPlans {
     if (step.node().equals(Design.WITNESS)) {
       return new PlannedStep.OnWitness(
           step.id().contains("-" + TARGET + "@"), step.id().contains("/block-"));
+    }
+    if (step.id().contains("/create-metadata@")) {
+      // the other guards test that the disk is blank
+      List<Guard> ofState =
+          step.guards().stream()
+              .filter(guard -> guard.test().toShell().contains("/proc/drbd"))
+              .toList();
+      return new PlannedStep.OnNode(true, "set -eu\n" + tests(ofState));
     }
     String commands =
         step.commands().stream()

@@ -24,6 +24,10 @@ final class SurveyReplies {
     return replies;
   }
 
+  static boolean isBlank(Map<String, String> replies) {
+    return replies.getOrDefault("drbd:r0", "").endsWith(BLANK);
+  }
+
   static Map<String, String> ofWitness(ModelWorld world, ModelNode first) {
     return world.isWitnessOn
         ? Map.of(

@@ -182,9 +182,16 @@ record BackingDiskRules(ResourceView view, Context context) {
   }
 
   /** Whether DRBD has detached the disk itself, or mistakes this node for another by its name. */
-  private static boolean followsFromAnother(ResourceView.OnNode on) {
+  private boolean followsFromAnother(ResourceView.OnNode on) {
     boolean hasLostItsDisk = on.minor().filter(m -> m.disk().local().isDetached()).isPresent();
-    return hasLostItsDisk || !on.facts().node().system().hostName().equals(on.node().text());
+    // new metadata on the peer would make this stale disk the source of a resync, once it is
+    // attached again
+    boolean isOnlyCopy =
+        !context.mayDestroy(view.declared())
+            && view.seen().stream()
+                .anyMatch(other -> other.known().disk().metadata() instanceof Metadata.None);
+    return (hasLostItsDisk && !isOnlyCopy)
+        || !on.facts().node().system().hostName().equals(on.node().text());
   }
 
   private Finding foreignMetadata(ResourceView.OnNode on) {
