@@ -43,7 +43,8 @@ record ModelLayer(ModelWorld world, ModelNode node) {
   /** Called when the scheduler takes the resource from this node to its peer. */
   void checkMove() {
     ModelNode peer = world.peer(node);
-    boolean isFailback = !node.hasFailedStart && node.verdict == ModelNode.Verdict.UPTODATE;
+    boolean isFailback =
+        !node.hasFailedStart && !node.cib.bans(node) && node.verdict == ModelNode.Verdict.UPTODATE;
     if (isFailback && (peer.isLayerStopped != node.isLayerStopped || peer.hasFailedLayer)) {
       world.violate("failback starts or stops the layer");
     }
