@@ -4,7 +4,6 @@ import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
-import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
 import io.cairn.engine.export.LostWrites;
 import io.cairn.engine.pacemaker.WitnessBlock;
@@ -44,8 +43,12 @@ public record FailOver(
       Cluster cluster = session.cluster();
       Context context = session.emergencySurvey(List.of(session.layer(layer)));
       return switch (plan(session, context)) {
-        case ManualFailover.Feasibility.AlreadyThere(var base, var there) ->
-            new MovePreview.AlreadyThere(cluster, base.name(), there);
+        case ManualFailover.Feasibility.AlreadyThere(var base, var there) -> {
+          Plan update = WitnessUpdate.due(context).plan();
+          yield update.isEmpty()
+              ? new MovePreview.AlreadyThere(cluster, base.name(), there)
+              : new MovePreview.Possible(cluster, base.name(), there, List.of(), update);
+        }
         case Refusal(var why, var correction) ->
             new MovePreview.Impossible(cluster, why, correction);
         case ManualFailover.Feasibility.NoProof(var other, var life) ->
@@ -71,10 +74,11 @@ public record FailOver(
       }
       Context context = session.emergencySurvey(List.of(session.layer(layer)));
       return switch (plan(session, context)) {
-        case ManualFailover.Feasibility.AlreadyThere(var base, var there) -> {
-          session.say(new MovePreview.AlreadyThere(session.cluster(), base.name(), there).text());
-          yield restoreBlock(session, context);
-        }
+        case ManualFailover.Feasibility.AlreadyThere(var base, var there) ->
+            repeat(
+                session,
+                context,
+                new MovePreview.AlreadyThere(session.cluster(), base.name(), there));
         case Refusal(var why, var correction) -> throw UserException.refused(why, correction);
         case ManualFailover.Feasibility.NoProof(var other, var life) ->
             throw UserException.refused(noProof(other, life), powerOff(other));
@@ -84,14 +88,18 @@ public record FailOver(
     }
   }
 
-  private static Result restoreBlock(Session session, Context context) {
-    WitnessBlock block = new WitnessBlock(context);
-    List<Finding> missing = block.findings().toList();
-    if (!missing.isEmpty() && block.steps().isEmpty()) {
-      session.reporter().findings(missing);
-      return Result.ATTENTION;
+  /** After a failover, only the witness's block can still be due. */
+  private Result repeat(Session session, Context context, MovePreview.AlreadyThere there) {
+    WitnessUpdate update = WitnessUpdate.due(context);
+    if (update.plan().isEmpty()) {
+      session.say(there.text());
+      session.reporter().findings(new WitnessBlock(context).findings().toList());
+      return Result.DONE;
     }
-    return Result.of(RejoinNode.updateWitness(session, context));
+    session.say(there.base() + " is primary on " + there.node() + " already.");
+    session.show(update.plan());
+    invocation.requireAgreement("Update the witness? Only 'yes' is accepted:", "yes");
+    return Result.of(update.run(session));
   }
 
   private static Plan block(ManualFailover.Feasibility.Possible takeover, Context context) {
@@ -137,8 +145,8 @@ public record FailOver(
     }
     session.show(block.then(takeover.plan()));
     invocation.requireAgreement("Take over? Only 'yes' is accepted:", "yes");
-    // a run of its own: a witness that fails must not end the failover
-    if (!takeover.toBlock().isEmpty() && (block.isEmpty() || !session.run(block))) {
+    if (!takeover.toBlock().isEmpty()
+        && (block.isEmpty() || !new WitnessUpdate(block).run(session))) {
       session
           .reporter()
           .warn(

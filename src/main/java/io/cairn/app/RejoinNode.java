@@ -7,13 +7,11 @@ import io.cairn.app.session.Session;
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.plan.SplitBrain;
 import io.cairn.engine.pacemaker.PacemakerOperations;
-import io.cairn.engine.pacemaker.WitnessBlock;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.operate.Move;
 import io.cairn.operate.Recovery;
 import io.cairn.operate.Refusal;
-import io.cairn.plan.Plan;
 import java.util.Optional;
 
 /** {@code cairn rejoin}: reconnects and resyncs the replicas of a repaired node. */
@@ -35,7 +33,7 @@ public record RejoinNode(Invocation invocation, String node, boolean offline) {
       }
       session.say(returned + " is back, and both replicas are in sync.");
       Context now = session.survey();
-      if (!updateWitness(session, now)) {
+      if (!WitnessUpdate.due(now).run(session)) {
         return Result.FAILED;
       }
       for (Layer.Drbd away : Recovery.awayFromHome(now, returned)) {
@@ -55,12 +53,6 @@ public record RejoinNode(Invocation invocation, String node, boolean offline) {
       }
       return Result.DONE;
     }
-  }
-
-  /** Sets or lifts the witness's block of a node, where that is due; false after a failure. */
-  static boolean updateWitness(Session session, Context now) {
-    Plan plan = Plan.of(new WitnessBlock(now).steps());
-    return plan.isEmpty() || session.run(plan);
   }
 
   /** The node has rejoined even if the resource cannot move. */

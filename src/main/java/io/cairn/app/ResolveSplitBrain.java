@@ -77,7 +77,7 @@ public record ResolveSplitBrain(
       boolean hasBlock =
           session.cluster().nodesOf(resource).stream().anyMatch(new WitnessBlock(context)::blocks);
       return result == Result.DONE && hasBlock
-          ? Result.of(RejoinNode.updateWitness(session, session.connection().quickSurvey()))
+          ? Result.of(WitnessUpdate.due(session.connection().quickSurvey()).run(session))
           : result;
     }
   }

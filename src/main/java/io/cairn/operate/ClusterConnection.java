@@ -14,6 +14,7 @@ import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Host;
 import io.cairn.host.ScriptOutcome;
+import io.cairn.host.TimeLimitedHost;
 import io.cairn.plan.Plan;
 import io.cairn.run.Journal;
 import io.cairn.run.RunEvent;
@@ -167,7 +168,7 @@ public final class ClusterConnection {
     Plan before = holding(plan);
     return before.steps().isEmpty()
         ? new Runner.Report(List.of(), List.of())
-        : runNow(before, watcher::isStopped);
+        : runNow(before, hosts, watcher::isStopped);
   }
 
   private Context survey(
@@ -201,7 +202,15 @@ public final class ClusterConnection {
   /** Runs a plan without maintenance mode, to observe Pacemaker's reaction. */
   public Runner.Report runAsItIs(Plan plan) {
     admit(plan);
-    return runNow(plan, watcher::isStopped);
+    return runNow(plan, hosts, watcher::isStopped);
+  }
+
+  /** Like {@link #runAsItIs}, but gives up on a step that is silent for that long. */
+  public Runner.Report runWithin(Plan plan, Duration silence) {
+    admit(plan);
+    Map<NodeName, Host> limited = new LinkedHashMap<>(hosts);
+    limited.replaceAll((_, host) -> new TimeLimitedHost(host, silence));
+    return runNow(plan, limited, watcher::isStopped);
   }
 
   /** Lets plans replace the node scripts of a later Cairn. */
@@ -220,14 +229,13 @@ public final class ClusterConnection {
   }
 
   private Runner.Report run(Plan asked, BooleanSupplier stopped) {
-    return runNow(holding(asked).then(asked), stopped);
+    return runNow(holding(asked).then(asked), hosts, stopped);
   }
 
-  private Runner.Report runNow(Plan plan, BooleanSupplier stopped) {
+  private Runner.Report runNow(Plan plan, Map<NodeName, Host> on, BooleanSupplier stopped) {
     watcher.begins(plan);
     try {
-      return new Runner(hosts, watcher::saw, watcher.journal(), stopped, System::nanoTime)
-          .run(plan);
+      return new Runner(on, watcher::saw, watcher.journal(), stopped, System::nanoTime).run(plan);
     } finally {
       watcher.ends();
     }

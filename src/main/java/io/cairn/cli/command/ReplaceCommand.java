@@ -56,7 +56,7 @@ public final class ReplaceCommand implements Callable<Integer> {
       names = {"--recreate", "--anew"},
       paramLabel = "NODE",
       description = "consent to recreate this node's unreplicated layers, empty")
-  private String anew = "";
+  private String recreate = "";
 
   @Option(
       names = "--accept-data-loss",
@@ -72,6 +72,8 @@ public final class ReplaceCommand implements Callable<Integer> {
   public Integer call() {
     ReplaceNode replace = new ReplaceNode(cluster.invocation(), node, dry);
     return ExitCode.of(
-        group == null ? replace.server(anew, new AcceptedLoss(lossy)) : replace.cacheDevice(group));
+        group == null
+            ? replace.server(recreate, new AcceptedLoss(lossy))
+            : replace.cacheDevice(group));
   }
 }
