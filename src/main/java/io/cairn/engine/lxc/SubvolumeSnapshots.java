@@ -1,6 +1,7 @@
 package io.cairn.engine.lxc;
 
 import io.cairn.engine.Context;
+import io.cairn.engine.OmittedLayers;
 import io.cairn.engine.snapshot.Snapshot;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Step;
@@ -90,6 +91,10 @@ public final class SubvolumeSnapshots {
       return new Answer.Refused(
           running.get().name() + " stores its data there, and a restore does not stop it.",
           "Copy the files that you need from the snapshot, which is under .cairn/snapshots on that file system.");
+    }
+    Optional<String> omitted = OmittedLayers.obstacle(context.cluster().upFrom(layer), context);
+    if (omitted.isPresent()) {
+      return new Answer.Refused(omitted.get(), OmittedLayers.CORRECTION);
     }
     return on(
         layer,

@@ -5,7 +5,10 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Engines;
 import io.cairn.engine.FailbackCheck;
+import io.cairn.engine.KeptEntries;
+import io.cairn.engine.OmittedLayers;
 import io.cairn.engine.fact.AdminState;
+import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
@@ -21,6 +24,8 @@ import java.util.stream.Stream;
 /** The survey by which the node agents withhold a failback that {@code cairn move} would refuse. */
 record Failback(Members members) {
   static final String PATH = "/usr/local/lib/cairn/failback.sh";
+
+  private static final String CHECK = "      check ";
 
   /**
    * The first member of a group decides for all: it stays primary until the others have stopped.
@@ -42,17 +47,18 @@ record Failback(Members members) {
             .collect(Collectors.joining(" ", "\nfailback='", "'\n"));
   }
 
-  Optional<ManagedFile> script(NodeName node, Engines engines) {
+  Optional<ManagedFile> script(NodeName node, Engines engines, NodeFacts facts) {
     if (resources().isEmpty()) {
       return Optional.empty();
     }
     StringBuilder text = new StringBuilder("case $1 in\n");
     for (Layer.Drbd resource : resources()) {
-      text.append("    ").append(resource.name()).append(")\n");
-      for (FailbackCheck check : checks(resource, node, engines)) {
-        String codes = check.codes().stream().map(Code::id).collect(Collectors.joining(", "));
-        text.append("      check ").append(Shell.join(List.of(codes, check.script()))).append('\n');
-      }
+      text.append(label(resource));
+      Stream.concat(
+              kept(resource, node, facts),
+              checks(resource, node, engines).stream().map(Failback::line))
+          .distinct()
+          .forEach(text::append);
       text.append("      ;;\n");
     }
     return Optional.of(
@@ -61,6 +67,29 @@ record Failback(Members members) {
             Script.resource(Failback.class, "failback.sh")
                 .withShell("checks", text + "  esac")
                 .text()));
+  }
+
+  private static String label(Layer.Drbd resource) {
+    return "    " + resource.name() + ")\n";
+  }
+
+  private static String line(FailbackCheck check) {
+    String codes = check.codes().stream().map(Code::id).collect(Collectors.joining(", "));
+    return CHECK + Shell.join(List.of(codes, check.script())) + "\n";
+  }
+
+  /** One check may cover several layers, so all installed checks stay while a layer is omitted. */
+  private Stream<String> kept(Layer.Drbd resource, NodeName node, NodeFacts facts) {
+    OmittedLayers omitted = OmittedLayers.on(node, members.cluster(), facts);
+    if (members.cluster().groupOf(resource).members().stream()
+        .allMatch(member -> omitted.over(member.name().text()).units().isEmpty())) {
+      return Stream.empty();
+    }
+    return KeptEntries.of(PATH, facts).lines().stream()
+        .map(KeptEntries.Line::text)
+        .dropWhile(text -> !text.equals(label(resource)))
+        .skip(1)
+        .takeWhile(text -> text.startsWith(CHECK));
   }
 
   List<FailbackCheck> checks(Layer.Drbd resource, NodeName node, Engines engines) {

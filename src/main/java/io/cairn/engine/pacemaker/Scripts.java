@@ -33,7 +33,7 @@ final class Scripts {
   /** All scripts, each after those that it sources: Pacemaker may run one at any moment. */
   static List<ManagedFile> all(Members members, NodeName node, Engines engines, NodeFacts facts) {
     List<ManagedFile> all = new ArrayList<>();
-    new Failback(members).script(node, engines).ifPresent(all::add);
+    new Failback(members).script(node, engines, facts).ifPresent(all::add);
     all.add(new AgentSettings(members, node, engines, facts).file());
     all.addAll(fixed(members));
     return List.copyOf(all);

@@ -70,7 +70,12 @@ class FailbackTest {
       throws IOException {
     String script =
         new Failback(new Members(withFailback()))
-            .script(new NodeName("db1"), AllEngines.build())
+            .script(
+                new NodeName("db1"),
+                AllEngines.build(),
+                PlanCasesTest.context(Path.of("src/test/resources/cases/plan/automatic/witness"))
+                    .facts(new NodeName("db1"))
+                    .orElseThrow())
             .orElseThrow()
             .text();
 
