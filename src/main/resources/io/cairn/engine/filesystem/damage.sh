@@ -6,4 +6,9 @@ kernel_name() { device=$(readlink -f -- "$source"); echo "${device##*/}"; }
 ext4_errors() { { read -r count < "/sys/fs/ext4/$(kernel_name)/errors_count"; } 2> /dev/null && [ "$count" != 0 ] && echo "$count"; }
 ## The mount options still say rw, with Linux 6.12 even after errors=remount-ro (fs/ext4/super.c, ext4_handle_error). But XFS
 ## fails stat(2), and ext4 fails the getxattr(2) behind %C (xfs_iops.c, xfs_vn_getattr; fs/ext4/xattr.c, ext4_xattr_get).
-is_shut_down() { case $(LC_ALL=C stat --format=%C -- "$path" 2>&1) in *'Input/output error'*) ;; *) return 1 ;; esac; }
+is_shut_down() { case $(LC_ALL=C stat --format=%C -- "$path" 2>&1) in *'Input/output error'*) ;; *) is_aborted ;; esac; }
+## With Linux 6.1.176 only writes fail. ext4_handle_error logs this line again after such writes, so the log keeps it.
+is_aborted() {
+  ext4_errors > /dev/null && dmesg 2> /dev/null | grep -E "EXT4-fs \($(kernel_name)\): (mounted|unmounting|Remounting) filesystem" |
+    tail -n 1 | grep -q 'Remounting filesystem read-only'
+}

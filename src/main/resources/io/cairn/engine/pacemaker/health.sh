@@ -68,12 +68,24 @@ is_looping() {
   [ $((restarts - counted)) -ge 2 ]
 }
 
+# With Linux 6.1.176 an aborted ext4 fails writes, but is listed as rw, and passes the fsync of a directory. The kernel logs
+# this line again after such writes (fs/ext4/super.c, ext4_handle_error). Without a recorded error no process is started.
+is_aborted() {
+  for each in /sys/fs/ext4/*; do
+    [ -e "$each/errors_count" ] && read -r count < "$each/errors_count" && [ "$count" != 0 ] &&
+      [ "$(cat "/sys/class/block/${each##*/}/dev")" = "$(mountpoint --fs-devno -- "$where")" ] &&
+      dmesg | grep -E "EXT4-fs \(${each##*/}\): (mounted|unmounting|Remounting) filesystem" |
+      tail -n 1 | grep -q 'Remounting filesystem read-only' && return 0
+  done
+  return 1
+}
+
 # After an error ext4 and XFS may still be listed as rw, but fail every fsync (fs/ext4/fsync.c, fs/xfs/xfs_file.c).
 is_writable() {
   [ ! -e "/etc/systemd/system/$unit" ] || while IFS='=' read -r key value; do
     case $key:,$value, in Options:*,ro,*) return 0 ;; esac
   done < "/etc/systemd/system/$unit"
-  [ -w "$where" ] || { echo 'it is read-only' >&2; return 1; }
+  if [ ! -w "$where" ] || is_aborted; then echo 'it is read-only' >&2; return 1; fi
   sync -- "$where"
 }
 
