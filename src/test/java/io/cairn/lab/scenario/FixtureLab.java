@@ -87,24 +87,55 @@ record FixtureLab(Fixture fixture, boolean isKept) implements AutoCloseable {
   }
 
   Build build() throws IOException {
-    Files.createDirectories(file().getParent());
-    runLocally("find . -mindepth 1 -delete");
-    Files.writeString(file(), fixture.clusterFile());
-    Examples.writeNeighbors(fixture.example(), file());
+    writeFiles();
     Path facts = directory().resolve(checkpoint());
+    Path builder = directory().resolve("jar.crc");
     if (!isKept
         || !Files.exists(facts)
-        || !program().cairn("lab", "status").text().contains(checkpoint())) {
+        || !program().cairn("lab", "status").text().contains(checkpoint())
+        || !isCurrent(builder)) {
       Instant start = Instant.now();
       program().cairn("lab", "down").exits(0);
+      writeFiles();
       Interpreter.run(this, fixture.file());
       program().cairn("lab", "save", checkpoint()).exits(0);
       runLocally("rm -rf ../saved; cp -a . ../saved");
       long seconds = Duration.between(start, Instant.now()).toSeconds();
       Files.write(facts, List.of(Long.toString(seconds), accelerator(), onFirstNode(VERSIONS)));
     }
+    Files.writeString(builder, jarChecksum());
     List<String> lines = Files.readAllLines(facts);
     return new Build(Long.parseLong(lines.get(0)), lines.get(1), lines.get(2));
+  }
+
+  /**
+   * The checkpoint of another build of Cairn serves as long as this build would change nothing on
+   * its nodes.
+   */
+  private boolean isCurrent(Path builder) throws IOException {
+    if (Files.exists(builder) && Files.readString(builder).equals(jarChecksum())) {
+      return true;
+    }
+    restoreFiles();
+    return program().cairn("lab", "restore", checkpoint()).exit() == 0
+        && program().cairn("plan", "--lab").exit() == 0;
+  }
+
+  private static String jarChecksum() throws IOException {
+    return checksum(Files.readAllBytes(Path.of("target/cairn.jar")));
+  }
+
+  private static String checksum(byte[] bytes) {
+    CRC32 sum = new CRC32();
+    sum.update(bytes);
+    return "%08x".formatted(sum.getValue());
+  }
+
+  private void writeFiles() throws IOException {
+    Files.createDirectories(file().getParent());
+    runLocally("find . -mindepth 1 -delete");
+    Files.writeString(file(), fixture.clusterFile());
+    Examples.writeNeighbors(fixture.example(), file());
   }
 
   void play(Scenario scenario) throws IOException {
@@ -144,13 +175,11 @@ record FixtureLab(Fixture fixture, boolean isKept) implements AutoCloseable {
     nodes().forEach(node -> lab.power(node, Power.OFF));
   }
 
-  /** The name changes with everything that the build depends on. */
+  /** The name changes with the cluster file and the statements of the build. */
   private String checkpoint() throws IOException {
-    CRC32 sum = new CRC32();
-    sum.update(Files.readAllBytes(Path.of("target/cairn.jar")));
-    sum.update(
-        (fixture.clusterFile() + inputs(ScenarioFile.MAIN)).getBytes(StandardCharsets.UTF_8));
-    return "fixture-%08x".formatted(sum.getValue());
+    return "fixture-"
+        + checksum(
+            (fixture.clusterFile() + inputs(ScenarioFile.MAIN)).getBytes(StandardCharsets.UTF_8));
   }
 
   private String inputs(String section) throws IOException {
