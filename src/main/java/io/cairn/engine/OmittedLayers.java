@@ -87,6 +87,21 @@ public record OmittedLayers(List<InstalledUnit> units) {
                         .toList()));
   }
 
+  /**
+   * The omitted layers that run over that resource, and that this standby lacks, as a replaced node
+   * does.
+   */
+  public static Stream<InstalledUnit> lackedBy(
+      NodeName standby, Layer.Drbd resource, Context context) {
+    return context.activeOn(resource).stream()
+        .flatMap(
+            active ->
+                context.cluster().groupOf(resource).members().stream()
+                    .flatMap(
+                        member -> on(active, context).over(member.name().text()).units().stream()))
+        .filter(unit -> !on(standby, context).hasUnit(unit.name()));
+  }
+
   public boolean hasUnit(String name) {
     return units.stream().anyMatch(unit -> unit.name().equals(name));
   }

@@ -152,4 +152,21 @@ record AppliedFiles(Map<NodeName, NodeFacts> nodes) {
     assertThat(probe.waitFor()).isZero();
     return output;
   }
+
+  /** These nodes, of which one has the files of the others' cluster. */
+  AppliedFiles withNodeOf(AppliedFiles others, NodeName node) {
+    Map<NodeName, NodeFacts> mixed = new HashMap<>(nodes);
+    mixed.put(node, others.nodes().get(node));
+    return new AppliedFiles(mixed);
+  }
+
+  AppliedFiles withoutUnitsOn(NodeName node) {
+    NodeFacts facts = Objects.requireNonNull(nodes.get(node));
+    Map<String, Reply> replies = new HashMap<>(facts.replies());
+    replies.keySet().removeIf(probe -> probe.contains("/etc/systemd/system/"));
+    replies.computeIfPresent(
+        "common:system",
+        (_, reply) -> new Reply(0, reply.out().replaceAll("(?m)^\\./.*\n", ""), ""));
+    return withNodeOf(new AppliedFiles(Map.of(node, with(facts, replies))), node);
+  }
 }

@@ -8,6 +8,7 @@ import io.cairn.cluster.ParseResult;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
 import io.cairn.engine.OmittedLayers;
+import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
@@ -18,6 +19,8 @@ import io.cairn.graph.policy.Failover;
 import io.cairn.operate.Destroy;
 import io.cairn.operate.InPlaceRestore;
 import io.cairn.operate.Move;
+import io.cairn.operate.Refusal;
+import io.cairn.operate.Snapshots;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,6 +69,9 @@ final class OmissionTest {
           """,
           "files/applied",
           "layers: { both: { type: service, over: [projects, archive], unit: both.service } }");
+
+  private static final String SECOND_SERVICE =
+      "layers: { app: { type: service, over: data, unit: app.service } }";
 
   static List<String> cases() {
     return List.of(
@@ -259,5 +265,56 @@ final class OmissionTest {
         .isInstanceOfSatisfying(
             InPlaceRestore.Feasibility.Refused.class,
             refused -> assertThat(refused.why()).contains("postgresql.service"));
+  }
+
+  @Test
+  void aBtrfsSnapshotIsNotRestoredBelowAnOmittedService(@TempDir Path scratch) throws Exception {
+    ClusterTree file = file("erp/applied");
+    Context context =
+        applied(
+                "erp/applied",
+                file.with("layers: { app: { type: service, over: store1, unit: app.service } }"),
+                scratch)
+            .seenWith(file.cluster().orElseThrow());
+
+    assertThat(
+            new Snapshots(context)
+                .restore(
+                    context.cluster().layer(new LayerName("store1")), new SnapshotName("good")))
+        .isInstanceOfSatisfying(
+            Refusal.class,
+            refused -> assertThat(refused.why()).contains("would interrupt app.service"));
+  }
+
+  @Test
+  void aStandbyWithoutAnOmittedLayerCannotTakeOver(@TempDir Path scratch) throws Exception {
+    ClusterTree file = file("database/applied");
+    Context context =
+        applied("database/applied", file.with(SECOND_SERVICE), scratch)
+            .withNodeOf(applied("database/applied", file, scratch), new NodeName("db2"))
+            .seenWith(file.cluster().orElseThrow());
+
+    assertThat(
+            Move.plan(
+                context,
+                context.cluster().layer(new LayerName("r0")),
+                new NodeName("db2"),
+                Move.Mode.LIVE))
+        .isInstanceOfSatisfying(
+            Refusal.class, refused -> assertThat(refused.why()).contains("NODE-24", "app.service"));
+  }
+
+  @Test
+  void withFailbackNoNodeIsRebuiltWithoutAnOmittedLayer(@TempDir Path scratch) throws Exception {
+    ClusterTree file = file("automatic/witness");
+    Context context =
+        applied("automatic/witness", file.with(SECOND_SERVICE), scratch)
+            .withoutUnitsOn(new NodeName("db2"))
+            .seenWith(file.cluster().orElseThrow());
+
+    assertThat(context.engines().all().stream().flatMap(engine -> engine.check(context).stream()))
+        .filteredOn(finding -> finding.code().equals("NODE-41"))
+        .extracting(Finding::seen)
+        .containsExactly("app.service (a service)");
   }
 }

@@ -26,7 +26,7 @@ record OmissionRules(NodeName node, Context context) {
   List<Finding> all() {
     List<InstalledUnit> units = OmittedLayers.on(node, context).units();
     return units.isEmpty()
-        ? List.of()
+        ? failbackToNewNode()
         : Stream.concat(
                 Stream.of(report(units)),
                 units.stream()
@@ -37,6 +37,28 @@ record OmissionRules(NodeName node, Context context) {
                                 .or(() -> successor(unit))
                                 .stream()))
             .toList();
+  }
+
+  /** The nodes' own comparison before a failback has no check for a layer that a node never had. */
+  private List<Finding> failbackToNewNode() {
+    if (!context.cluster().policy().failback()) {
+      return List.of();
+    }
+    return StartNeeds.on(node, context.cluster()).stream()
+        .filter(
+            each ->
+                context
+                    .facts(node)
+                    .filter(facts -> facts.file(Units.path(each.primaryUnit())).isMissing())
+                    .isPresent())
+        .flatMap(each -> OmittedLayers.lackedBy(node, each.resource(), context))
+        .map(
+            unit ->
+                OmittedLayers.refusal(
+                    node,
+                    unit,
+                    "This node would not get the layer, and a failback to it would end the layer."))
+        .toList();
   }
 
   static String probe(NodeName node, Cluster cluster) {

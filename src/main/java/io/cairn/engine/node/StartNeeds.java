@@ -7,6 +7,7 @@ import io.cairn.engine.Alerting;
 import io.cairn.engine.Context;
 import io.cairn.engine.Health;
 import io.cairn.engine.NodeState;
+import io.cairn.engine.OmittedLayers;
 import io.cairn.engine.fact.AdminState;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.systemd.Units;
@@ -141,16 +142,21 @@ record StartNeeds(Layer.Drbd resource, NodeName node, Cluster cluster) {
       // the resource itself is absent, which its state shows
       return Stream.empty();
     }
-    return layers()
-        .filter(layer -> context.mayStart(layer, node))
-        .flatMap(layer -> Units.active(layer, cluster).stream())
-        .filter(unit -> facts.file(Units.path(unit)).isMissing())
-        .filter(
-            unit ->
-                context.activeOn(resource).stream()
-                    .flatMap(active -> context.facts(active).stream())
-                    .anyMatch(there -> there.file(Units.path(unit)).found().isPresent()))
-        .map(unit -> unit + " is not installed");
+    Stream<String> declared =
+        layers()
+            .filter(layer -> context.mayStart(layer, node))
+            .flatMap(layer -> Units.active(layer, cluster).stream())
+            .filter(unit -> facts.file(Units.path(unit)).isMissing())
+            .filter(
+                unit ->
+                    context.activeOn(resource).stream()
+                        .flatMap(active -> context.facts(active).stream())
+                        .anyMatch(there -> there.file(Units.path(unit)).found().isPresent()))
+            .map(unit -> unit + " is not installed");
+    return Stream.concat(
+        declared,
+        OmittedLayers.lackedBy(node, resource, context)
+            .map(unit -> unit.words() + " is not installed, and not in the cluster file"));
   }
 
   private Stream<String> lines(NodeFacts facts, String level) {
