@@ -152,6 +152,7 @@ public enum Code implements MessageCode {
   DRBD_BACKING_VOLUME_CHANGES(
       "DRBD-89", POSSIBLE, "The file names another volume than the replica's"),
   DRBD_METADATA_UNPAIRED("DRBD-96", POSSIBLE, "No metadata describes the data on the backing disk"),
+  DRBD_REPLICA_BYPASSED("DRBD-97", PREVENTED, "An attached replica was written to without DRBD"),
 
   EXPORT_FOREIGN("EXPORT-01", POSSIBLE, "The node's server has exports of its own"),
   EXPORT_NO_SECRET("EXPORT-02", UNCERTAIN, "Password is not set"),

@@ -7,6 +7,7 @@ import io.cairn.engine.BlockConsumer;
 import io.cairn.engine.BlockProvider;
 import io.cairn.engine.Context;
 import io.cairn.engine.DiskState;
+import io.cairn.engine.FailbackCheck;
 import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.Measured;
@@ -18,6 +19,7 @@ import io.cairn.engine.Shrinking;
 import io.cairn.engine.drbd.check.DeclaredResourceRules;
 import io.cairn.engine.drbd.check.DrbdRules;
 import io.cairn.engine.drbd.check.ReplicaRules;
+import io.cairn.engine.drbd.command.ExternalMetadata;
 import io.cairn.engine.drbd.plan.BackingDiskRename;
 import io.cairn.engine.drbd.plan.DrbdGrowth;
 import io.cairn.engine.drbd.plan.DrbdOperations;
@@ -52,7 +54,13 @@ import java.util.Optional;
 
 /** The engine for DRBD: block devices replicated between nodes. */
 public final class DrbdEngine
-    implements Activatable, BlockProvider, BlockConsumer, NodeLifecycle, Measured, Alerting {
+    implements Activatable,
+        BlockProvider,
+        BlockConsumer,
+        NodeLifecycle,
+        Measured,
+        Alerting,
+        FailbackCheck.Source {
   @Override
   public String name() {
     return "drbd";
@@ -405,5 +413,14 @@ public final class DrbdEngine
       return ResourceView.of(drbd, context, MinorPortAllocation.in(context));
     }
     throw new IllegalArgumentException("This is a bug in Cairn: not a DRBD layer: " + layer.name());
+  }
+
+  @Override
+  public List<FailbackCheck> failbackChecks(List<Layer> moving, NodeName node, Cluster cluster) {
+    return DeclaredResources.on(cluster, node).stream()
+        .filter(moving::contains)
+        .flatMap(resource -> ExternalMetadata.of(resource, node, cluster).stream())
+        .map(ExternalMetadata::failbackCheck)
+        .toList();
   }
 }

@@ -60,6 +60,7 @@ if [ -n "$meta" ]; then
   # external metadata counts only for the disk that it describes
   case $external:$found in
     paired:*) ids=${known:-$(drbdmeta - v08 "$meta" flex-external get-gi 2>&1)} || ids=; echo "ids $ids" ;;
+    bypassed:*) ! is_attached || echo "ids $known" ;;
     unreadable:*) echo "unreadable it or $meta gives an I/O error"; exit 0 ;;
     *:drbd*) echo 'carries internal DRBD metadata'; exit 0 ;;
   esac

@@ -32,6 +32,7 @@ class FailbackTest {
   private static final String LAYERS =
       """
       r0: { type: drbd, over: /dev/disk/by-id/virtio-data }
+      r1: { type: drbd, over: /dev/disk/by-id/virtio-more, metadata: /dev/disk/by-id/virtio-meta }
       crypt: { type: luks, over: r0, unlock: tpm }
       data: { type: ext4, over: crypt, mount: /srv/data }
       db: { type: service, over: data, unit: postgresql, ready: 5432 }

@@ -56,7 +56,9 @@ record ExternalMetadataRules(ResourceView view, Context context) {
               it ->
                   isUnpaired(on)
                       ? Optional.of(unpaired(on, it))
-                      : obstacle(on, it).map(why -> unusable(on, it, why)).or(() -> size(on, it)))
+                      : bypassed(on)
+                          .or(() -> obstacle(on, it).map(why -> unusable(on, it, why)))
+                          .or(() -> size(on, it)))
           .ifPresent(findings::add);
     }
     return findings;
@@ -92,6 +94,25 @@ record ExternalMetadataRules(ResourceView view, Context context) {
             "If a device was replaced, bring the former one back. Otherwise see "
                 + Manual.METADATA_DEVICE
                 + ".");
+  }
+
+  private Optional<Finding> bypassed(ResourceView.OnNode on) {
+    return on.known()
+        .pairing()
+        .filter(state -> state == MetadataPairing.BYPASSED && isAttached(on))
+        .map(
+            _ ->
+                Finding.error(Code.DRBD_REPLICA_BYPASSED)
+                    .at(Location.replica(view.name(), on.node()))
+                    .saw(
+                        disk(on)
+                            + " was mounted or written to without DRBD, and then attached by hand",
+                        "equal replicas")
+                    .because(
+                        "DRBD counts both replicas as up to date, but they differ. A failover could find a corrupt file system.",
+                        "Stop this replica, and give it a full resync: see "
+                            + Manual.METADATA_DEVICE
+                            + "."));
   }
 
   private Optional<String> obstacle(ResourceView.OnNode on, ExternalMetadata external) {

@@ -1,5 +1,7 @@
 package io.cairn.engine.drbd.command;
 
+import io.cairn.diagnostic.Code;
+import io.cairn.engine.FailbackCheck;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.MetadataPairing;
@@ -80,6 +82,13 @@ public record ExternalMetadata(LayerName resource, Below.Backing backing, Device
   /** Blanks the backing disk, and writes new metadata. */
   public Command discard() {
     return run("discard");
+  }
+
+  public FailbackCheck failbackCheck() {
+    return new FailbackCheck(
+        Code.DRBD_REPLICA_BYPASSED,
+        "[ \"$(%s)\" != bypassed ] || echo '%s was written to without DRBD'"
+            .formatted(run("state").toShell(), resource));
   }
 
   private Command run(String verb) {

@@ -63,7 +63,7 @@ seal() {
   baseline "$superblock $sectors $content"
 }
 
-unseal() { baseline ''; }
+unseal() { baseline ''; rm -f "$(log_mark)"; }
 
 # A disk that hangs must not block the unit.
 attempt() { timeout 20 /bin/sh "$0" "$1" "$resource" || true; }
@@ -96,6 +96,7 @@ up() {
   until [ -b "$disk" ] && [ -b "$meta" ] || [ "$tries" -ge 90 ]; do tries=$((tries + 1)); sleep 1; done
   check
   unseal
+  dmesg | sed -n 's/^\[ *\([0-9.]*\)\].*/\1/p' | tail -n 1 > "$(log_mark)" || true
   /bin/sh @script@ up "$resource" || { status=$?; attempt seal; exit "$status"; }
   [ ! -e "$pairing.blank" ] ||
     systemd-run --quiet --no-block --collect --description="Wait for the first data on $resource" -- \
@@ -104,6 +105,8 @@ up() {
 }
 
 down() {
+  # the kernel's log ends with this boot
+  ! was_mounted_without_drbd || mark bypassed || true
   is_attached || exec /bin/sh @script@ down "$resource"
   attempt note
   /bin/sh @script@ down "$resource"

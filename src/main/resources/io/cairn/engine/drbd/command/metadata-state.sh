@@ -74,6 +74,18 @@ was_written_without_drbd() (
   [ "$now" != "$content" ] || { [ "$count" != 0 ] && [ "$count" != "$sectors" ]; }
 )
 
+# The file with the time of the kernel's last message before this boot's latest checked attach.
+log_mark() { echo "/run/cairn-${pairing##*/}.since"; }
+
+# A detach or an attach by hand leaves no baseline. But the kernel logs each mount that uses the journal, with the device's
+# name (fs/ext4/super.c, ext4_fill_super; fs/xfs/xfs_log.c, xfs_log_mount_finish).
+was_mounted_without_drbd() (
+  read -r since 2> /dev/null < "$(log_mark)" || exit 1
+  kernel=$(readlink -f "$disk")
+  dmesg | grep -E "(EXT4-fs|XFS) \(${kernel##*/}\): (mounted filesystem.* data mode|Ending (clean mount|recovery))" |
+    awk -F '[][]' -v since="$since" '$2 + 0 > since + 0 { found = 1 } END { exit !found }'
+)
+
 # Prints absent, unreadable, blank, foreign, orphaned, bypassed or paired.
 metadata_state() {
   [ -b "$meta" ] || { echo absent; return; }
@@ -84,7 +96,7 @@ metadata_state() {
     :8374026[bc]) if is_attached; then echo paired; else echo foreign; fi ;;
     "$(field 40 8) describes "*:8374026[bc])
       if ! is_recorded_disk; then echo orphaned
-      elif [ -e "$pairing.bypassed" ] || was_written_without_drbd; then
+      elif [ -e "$pairing.bypassed" ] || was_written_without_drbd || was_mounted_without_drbd; then
         if begins_with_zeros "$disk"; then echo orphaned; else echo bypassed; fi
       elif is_attached || [ -e "$pairing.blank" ] || [ "$(field 8 8)" = 0000000000000004 ] || ! begins_with_zeros "$disk"; then echo paired
       else echo orphaned

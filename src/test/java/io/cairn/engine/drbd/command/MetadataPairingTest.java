@@ -19,6 +19,8 @@ class MetadataPairingTest {
       """
     cd "$1"
     mount -t tmpfs none /var/lib/drbd
+    mount -t tmpfs none /run
+    mkdir /run/lock
     trap 'losetup --detach $loops; rm -f disk other meta' EXIT
     for name in disk other meta; do
       truncate --size 8M $name.img
@@ -53,7 +55,7 @@ class MetadataPairingTest {
       """
     sed -i 's,/proc/sys/kernel/random/boot_id,boot,; s,writes + discards,& - $(cat $1.zero),' script
     reactivate() { awk '{ print $7 + $14 }' /sys/block/$(basename $(readlink $1))/stat > $1.zero; }
-    boot() { cat /proc/sys/kernel/random/uuid > boot; reactivate disk; reactivate meta; }
+    boot() { cat /proc/sys/kernel/random/uuid > boot; rm -f /run/cairn-*; reactivate disk; reactivate meta; }
     poke() { printf $3 | dd of=$1 bs=1 seek=$2 conv=fsync status=none; }
     kernel() { poke meta 63 l; }
     resize() { truncate --size $1 disk.img; losetup --set-capacity $(readlink disk); }
@@ -75,6 +77,10 @@ class MetadataPairingTest {
     has xfs; visit rw; stop; visit rw; boot                     | bypassed
     has btrfs; stop; visit rw; boot                             | bypassed
     has ext4; dirty; stop; visit ro; boot                       | bypassed
+    has ext4; visit rw; kernel                                  | bypassed
+    has ext4; stop; visit rw; kernel; run down; boot            | bypassed
+    has xfs; visit rw                                           | bypassed
+    has ext4; visit rw; run pair; run up                        | paired attached
     has ext4; stop; e2fsck -fy disk                             | bypassed
     use; stop; poke disk 5M x; refuses up; boot                 | bypassed
     has ext4; dirty; boot; visit ro                             | bypassed
