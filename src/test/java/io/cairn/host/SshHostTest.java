@@ -148,7 +148,9 @@ class SshHostTest {
   void aTimeLimitedHostGivesUpOnAStepThatHangs(@TempDir Path directory) {
     SshHost unlimited =
         new SshHost(
-            new NodeName("n1"), () -> new SshChannel(List.of("dash")), new NodeLock.Reading());
+            new NodeName("n1"),
+            () -> new SshChannel(List.of("sh", "-c", RELAY)),
+            new NodeLock.Reading());
     try (Host host = new TimeLimitedHost(unlimited, Duration.ofSeconds(1))) {
       assertThat(host.run("while [ -e %s ]; do sleep 0.1; done".formatted(directory), "", _ -> {}))
           .isEqualTo(new ScriptOutcome.Lost("no reply over SSH for 1 s"));
