@@ -93,7 +93,10 @@ public record OmittedLayers(List<InstalledUnit> units) {
    */
   public static Stream<InstalledUnit> lackedBy(
       NodeName standby, Layer.Drbd resource, Context context) {
-    return context.activeOn(resource).stream()
+    return context.cluster().nodesOf(resource).stream()
+        .filter(
+            peer ->
+                !on(peer, context).units().isEmpty() && context.activeOn(resource).contains(peer))
         .flatMap(
             active ->
                 context.cluster().groupOf(resource).members().stream()
