@@ -14,6 +14,7 @@ public enum Manual {
   MESSAGES("messages.md", "Messages"),
   DISK_WITH_DATA("troubleshooting.md", "A disk is not blank"),
   METADATA_DEVICE("external-metadata.md", "Replace a device"),
+  BYPASSED_REPLICA("external-metadata.md", "A backing device was written to without DRBD"),
   SYSTEM_DISKS("system-disks.md", "Use the disks that hold the operating system"),
   EXPORTS("exports.md", "NFS, SMB and iSCSI exports"),
   BEFORE_RESYNC("snapshots.md", "Before a resync"),

@@ -111,7 +111,7 @@ record ExternalMetadataRules(ResourceView view, Context context) {
                     .because(
                         "DRBD counts both replicas as up to date, but they differ. A failover could find a corrupt file system.",
                         "Stop this replica, and give it a full resync: see "
-                            + Manual.METADATA_DEVICE
+                            + Manual.BYPASSED_REPLICA
                             + "."));
   }
 
