@@ -15,8 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("lab")
 @Tag("reference")
 class ReferenceLabTest {
-  private static final List<String> ALL =
-      List.of("a0", "a1", "a2", "a3", "a4-drbd", "a4-gfs2", "a4-gluster");
+  private static final List<String> ALL = List.of("a0", "a1", "a4-drbd", "a4-gfs2", "a4-gluster");
 
   /** The others take 20 to 40 minutes without KVM, which CI does not have beside the gate. */
   private static final List<String> IN_TURN = List.of("a0", "a4-drbd", "a4-gfs2");
@@ -37,8 +36,6 @@ class ReferenceLabTest {
     switch (name) {
       case "a0" -> ReferenceScenarios.a0(lab);
       case "a1" -> ReferenceScenarios.a1(lab);
-      case "a2" -> ReferenceScenarios.a2(lab);
-      case "a3" -> ReferenceScenarios.a3(lab);
       case "a4-drbd" -> ReferenceScenarios.a4Drbd(lab);
       case "a4-gfs2" -> ReferenceScenarios.a4Gfs2(lab);
       default -> ReferenceScenarios.a4Gluster(lab);

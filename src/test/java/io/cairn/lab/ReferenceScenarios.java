@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The job that each system of docs/reference-systems.md exists for. */
+/** The jobs of the systems of docs/reference-systems.md that have no scenario file. */
 final class ReferenceScenarios {
   private ReferenceScenarios() {}
 
@@ -52,55 +52,6 @@ final class ReferenceScenarios {
     lab.blackout();
     lab.run("move", "my-container", "livenode7");
     assertThat(inside(lab, "livenode7", "my-container", "cat /root/state")).isEqualTo("kept\n");
-  }
-
-  /** The database is backed up; the standby takes its container over, and gives it back. */
-  static void a2(ReferenceSystem lab) throws IOException {
-    lab.program().cairn("lab", "up").exits(0);
-    BackupPlace.letIn(lab.program(), "vault");
-    lab.program().cairn("backup", "run", "--lab").exits(0);
-    lab.assertSettled();
-    inside(lab, "node1", "mysql", "grep -q 'Dump completed' /var/backups/all.sql");
-    restores(lab, "mysql", "node1", "mysql");
-    lab.power("off", List.of("node1"));
-    lab.run("failover", "mysql", "node2");
-    inside(lab, "node2", "mysql", "echo later >> /root/state && sync");
-    lab.power("on", List.of("node1"));
-    lab.run("rejoin", "node1");
-    lab.run("move", "mysql", "node1");
-
-    lab.blackout();
-    assertThat(inside(lab, "node1", "mysql", "cat /root/state")).isEqualTo("kept\nlater\n");
-  }
-
-  /** Takeover and failback without a command, over a delayed link. */
-  static void a3(ReferenceSystem lab) throws IOException {
-    String guests = "xl list web1 > /dev/null 2>&1 && xl list web2 > /dev/null 2>&1";
-    String busy = "systemctl is-active --quiet busy.service";
-    assertThat(lab.program().cairn("lab", "up").exits(0).text()).contains("KVM-05");
-    lab.restart(List.of("milo1", "milo2"));
-    lab.awaitOn("milo1", guests);
-    lab.run("apply");
-    lab.program()
-        .cairn("lab", "link", "delay", "milo1", "milo2", "--ms", "40", "--mbit", "100")
-        .exits(0);
-    lab.assertSettled();
-    lab.on("milo1", guests);
-    lab.on("milo2", busy);
-    String written = lab.program().write("milo1", "/mnt/lvm1/orders");
-
-    lab.power("off", List.of("milo1"));
-    lab.awaitOn("milo2", guests);
-    lab.on("milo2", "! " + busy);
-    assertThat(lab.on("milo2", "sha256sum /mnt/lvm1/orders")).isEqualTo(written);
-
-    lab.power("on", List.of("milo1"));
-    lab.awaitOn("milo1", guests);
-    lab.awaitOn("milo2", busy);
-    lab.on("milo2", "! xl list web1 && ! xl list web2");
-
-    lab.blackout();
-    lab.on("milo1", guests);
   }
 
   /** A file survives the loss of the instance that wrote it. */

@@ -54,14 +54,9 @@ final class ReferenceSystem {
 
   /** Cuts the power of all nodes; the cluster has to come back without a command. */
   void blackout() throws IOException {
-    restart(cluster().nodes().keySet().stream().map(NodeName::text).toList());
-    assertSettled();
-  }
-
-  /** Cuts the power of these nodes, and boots them at the same time. */
-  void restart(List<String> nodes) {
-    power("off", nodes);
+    power("off", cluster().nodes().keySet().stream().map(NodeName::text).toList());
     program.cairn("lab", "up", "--no-apply").exits(0);
+    assertSettled();
   }
 
   String text() throws IOException {
