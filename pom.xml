@@ -26,6 +26,8 @@
     <!-- what ./test narrows: which JUnit tags run -->
     <test.excludedTags>lab,sweep,search,bench</test.excludedTags>
     <test.groups/>
+    <!-- only the first compiler: in short tests, the second one takes more time than its code saves -->
+    <test.jvm>-XX:TieredStopAtLevel=1</test.jvm>
   </properties>
 
   <dependencies>
@@ -191,9 +193,8 @@
           <groups>${test.groups}</groups>
           <trimStackTrace>true</trimStackTrace>
           <!-- one carrier: virtual threads take their turns in the order in which they were started, by which a
-               seed of the simulated cluster replays. And only the first compiler: the second one takes more time
-               than its code saves in tests, which run a minute or two -->
-          <argLine>--enable-native-access=ALL-UNNAMED -Djdk.virtualThreadScheduler.parallelism=1 -XX:TieredStopAtLevel=1</argLine>
+               seed of the simulated cluster replays -->
+          <argLine>--enable-native-access=ALL-UNNAMED -Djdk.virtualThreadScheduler.parallelism=1 ${test.jvm}</argLine>
           <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5StatelessTestsetInfoReporter"/>
         </configuration>
       </plugin>
@@ -246,6 +247,19 @@
     </plugins>
   </build>
   <profiles>
+    <!-- the failover search runs the same code for millions of states, and keeps them all -->
+    <profile>
+      <id>search</id>
+      <activation>
+        <property>
+          <name>test.groups</name>
+          <value>search</value>
+        </property>
+      </activation>
+      <properties>
+        <test.jvm>-XX:+UseSerialGC -Xmn1g -XX:MaxRAMPercentage=50</test.jvm>
+      </properties>
+    </profile>
     <!-- ./cairn builds with -Dquick: a newer compiler's new warning must not keep a user from starting it -->
     <profile>
       <id>lint</id>

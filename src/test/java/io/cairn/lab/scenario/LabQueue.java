@@ -137,7 +137,12 @@ final class LabQueue {
     say("%s, %d to run; log: %s".formatted(unit.fixture(), left.size(), log));
     Process maven =
         directory.maven(
-            log, left, "-Dtest.excludedTags=none", "-Dtest=" + unit.test(), "surefire:test");
+            log,
+            left,
+            "-Dtest.excludedTags=none",
+            "-Dtest.groups=" + unit.group(),
+            "-Dtest=" + unit.test(),
+            "surefire:test");
     List<String> running = List.copyOf(left);
     Instant start = Instant.now();
     int seen = 0;

@@ -39,6 +39,11 @@ record Unit(String id, String test, String fixture, List<String> inputs) {
                         .map(root -> root + word.replace('.', '/') + "/"));
   }
 
+  /** The JUnit tag that chooses the options of the JVM in pom.xml; empty for the usual ones. */
+  String group() {
+    return test.contains("LabTest") ? "" : "search";
+  }
+
   boolean dependsOn(String path) {
     return inputs.stream().anyMatch(path::startsWith);
   }
