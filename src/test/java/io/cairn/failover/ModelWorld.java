@@ -94,9 +94,12 @@ final class ModelWorld implements Cloneable {
   /** Follows every event. Clients write whenever they can, which is the worst case. */
   void afterEvent() {
     for (ModelNode node : nodes) {
-      // after a failover that could not promote, the node is the source of the resync
+      // After a failover that could not promote, the node is the source of the resync. A start that
+      // Pacemaker has decided on is the gap too, however long the model delays it.
       node.isOverruled &=
-          node.replica.savedDisk != DiskState.INCONSISTENT && !node.replica.state.isInSync();
+          node.pending == ModelNode.Pending.START
+              || (node.replica.savedDisk != DiskState.INCONSISTENT
+                  && !node.replica.state.isInSync());
       isInKnownGap |= node.isOverruled && node.replica.state.primary();
       stack(node).noticeQuorum();
       layer(node).checkRecord();

@@ -124,8 +124,8 @@ judge_replica() {
     knows_its_bans || proof=expired
   fi
   replica=unusable
-  # a primary outside the cluster may have a quorum of its own, from 'cairn failover'
-  case $state in *' ro:Secondary/Primary '*) [ "$proof" = connected ] || is_member "$peer" || return 0 ;; esac
+  # a peer outside the cluster may have a quorum of its own, from 'cairn failover', and may be promoted at any moment
+  ! is_connected || is_primary || [ "$proof" = connected ] || is_member "$peer" || return 0
   if is_peer_diskless; then
     case $proof:$state in
       *' ro:Primary/'*' ds:UpToDate/'* | connected:*' ds:UpToDate/'*) replica=usable ;;

@@ -2,14 +2,17 @@ package io.cairn.engine.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.cli.PlanCasesTest;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
 import io.cairn.engine.NewerScripts;
 import io.cairn.engine.ScratchRoot;
+import io.cairn.engine.pacemaker.InstalledFiles;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Planner;
 import io.cairn.survey.EditedCase;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -31,6 +34,11 @@ final class ScriptGenerationTest {
         digest.update(Files.readAllBytes(file));
       }
     }
+    // these also contain shell that stands in Java
+    InstalledFiles.scripts(
+            PlanCasesTest.context(Path.of("src/test/resources/cases/plan/automatic/witness"))
+                .cluster())
+        .forEach(script -> digest.update(script.text().getBytes(StandardCharsets.UTF_8)));
     String current = HexFormat.of().formatHex(digest.digest());
 
     assertThat(Files.readAllLines(DIGESTS))
