@@ -3,6 +3,7 @@ package io.cairn.engine.pacemaker;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
+import io.cairn.diagnostic.Takeover;
 import io.cairn.engine.AdminStates;
 import io.cairn.engine.Context;
 import io.cairn.engine.Health;
@@ -95,12 +96,18 @@ record PacemakerRules(Context context, Members members) {
       placement.pinned().ifPresent(findings::add);
       // the other findings name their causes better; during a lease, the node attributes come and
       // go
-      if (trouble(findings).isEmpty()) {
+      if (findings.stream().noneMatch(finding -> hindersTakeover(finding, resource))) {
         (seen.isHeld() ? placement.moveObstacle() : placement.noFailover())
             .ifPresent(findings::add);
       }
     }
     return findings;
+  }
+
+  private static boolean hindersTakeover(Finding finding, Layer.Drbd resource) {
+    return finding.severity() != Finding.Severity.NOTE
+        && (finding.takeover() != Takeover.POSSIBLE || finding.is(Code.HA_RUNS_NOWHERE))
+        && finding.location().layer().map(resource.name()::equals).orElse(true);
   }
 
   private String howToStart(NodeName node, PacemakerFacts seen) {
