@@ -51,6 +51,7 @@ import io.cairn.graph.unit.Size;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The engine for DRBD: block devices replicated between nodes. */
 public final class DrbdEngine
@@ -246,7 +247,13 @@ public final class DrbdEngine
   @Override
   public List<Alerting.Alert> alerts(NodeName node, Cluster cluster) {
     return DeclaredResources.on(cluster, node).stream()
-        .flatMap(resource -> new ReplicaLag(resource).alert(node).stream())
+        .flatMap(
+            resource ->
+                Stream.concat(
+                    new ReplicaLag(resource).alert(node).stream(),
+                    ExternalMetadata.of(resource, node, cluster)
+                        .map(it -> it.alert(node))
+                        .stream()))
         .toList();
   }
 

@@ -110,7 +110,7 @@ record ExternalMetadataRules(ResourceView view, Context context) {
                         "equal replicas")
                     .because(
                         "DRBD counts both replicas as up to date, but they differ. A failover could find a corrupt file system.",
-                        "Stop this replica, and give it a full resync: see "
+                        "Choose the replica to keep, and give the other a full resync: see "
                             + Manual.BYPASSED_REPLICA
                             + "."));
   }

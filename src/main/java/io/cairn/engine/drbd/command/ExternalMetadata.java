@@ -1,6 +1,7 @@
 package io.cairn.engine.drbd.command;
 
 import io.cairn.diagnostic.Code;
+import io.cairn.engine.Alerting;
 import io.cairn.engine.FailbackCheck;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.DrbdPaths;
@@ -18,6 +19,7 @@ import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -82,6 +84,25 @@ public record ExternalMetadata(LayerName resource, Below.Backing backing, Device
   /** Blanks the backing disk, and writes new metadata. */
   public Command discard() {
     return run("discard");
+  }
+
+  /** Begins to watch the backing disk of a replica that an earlier script has attached. */
+  public Command guard() {
+    return run("guard");
+  }
+
+  public Alerting.Alert alert(NodeName node) {
+    return new Alerting.Alert(
+        resource,
+        "critical",
+        new Alerting.Notice(
+            "replica-bypassed", "the replica of " + resource + " on " + node + " may be corrupt"),
+        new Alerting.Notice(
+            "replica-repaired",
+            "the replica of " + resource + " on " + node + " is accepted again"),
+        "[ ! -e %s.bypassed ] || echo 'Its backing disk was written to without DRBD.'"
+            .formatted(DrbdPaths.pairing(resource)),
+        Duration.ZERO);
   }
 
   public FailbackCheck failbackCheck() {

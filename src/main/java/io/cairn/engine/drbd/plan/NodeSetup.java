@@ -79,8 +79,9 @@ public record NodeSetup(NodeName node, DrbdFacts facts, Cluster cluster) {
     }
     put(MODULES, commands, why);
     put(NodeScript.file(), commands, why);
-    if (ExternalMetadata.isOn(node, cluster)) {
+    if (ExternalMetadata.isOn(node, cluster) && !ExternalMetadata.script().isIn(facts.node())) {
       put(ExternalMetadata.script(), commands, why);
+      commands.addAll(guardBackingDisks());
     }
     if (takesSnapshots(node, cluster)) {
       put(ResyncScript.file(), commands, why);
@@ -104,6 +105,19 @@ public record NodeSetup(NodeName node, DrbdFacts facts, Cluster cluster) {
                 .needs(NodeCondition.PACKAGES.on(node))
                 .provides(done(node))
                 .build());
+  }
+
+  private List<Command> guardBackingDisks() {
+    return DeclaredResources.on(cluster, node).stream()
+        .filter(
+            resource ->
+                facts
+                    .file(DrbdPaths.resource(resource.name()))
+                    .filter(file -> file.isOurs() && file.hasExternalMetadata())
+                    .isPresent())
+        .flatMap(resource -> ExternalMetadata.of(resource, node, cluster).stream())
+        .map(ExternalMetadata::guard)
+        .toList();
   }
 
   /**

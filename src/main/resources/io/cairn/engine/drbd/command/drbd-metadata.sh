@@ -1,5 +1,5 @@
 ## The script for resources with external metadata. It is installed only on their nodes.
-# sh drbd-metadata.sh state|check|owns|up|down|note|seal|watch|create|discard|erase|pair RESOURCE
+# sh drbd-metadata.sh state|check|owns|up|down|note|seal|watch|guard|follow|create|discard|erase|pair RESOURCE
 # DRBD believes external metadata, whichever disk is attached with it (User's Guide 8.4, "External meta data").
 set -eu
 export LC_ALL=C
@@ -65,10 +65,28 @@ seal() {
 
 unseal() { baseline ''; rm -f "$(log_mark)"; }
 
+# The kernel's log wraps, and ends with a power cut. So a unit follows it, and records a mount at once.
+begin_log() {
+  [ -e "$(log_mark)" ] || dmesg | sed -n 's/^\[ *\([0-9.]*\)\].*/\1/p' | tail -n 1 > "$(log_mark)" || true
+  systemctl --quiet is-active "cairn-bypass-$resource.service" 2> /dev/null ||
+    systemd-run --quiet --no-block --collect --unit="cairn-bypass-$resource" --description="Notice a mount of the backing disk of $resource" \
+      --property="PartOf=cairn-drbd-$resource.service" --property=Restart=always --property=RestartSec=10 -- /bin/sh "$0" follow "$resource" || true
+}
+
+follow() {
+  note_logged_mount
+  dmesg --follow-new | grep --line-buffered -E '(EXT4-fs|XFS) \(' | while read -r _; do note_logged_mount; done
+}
+
+note_logged_mount() { ! was_mounted_without_drbd || mark bypassed || true; }
+
+# For a replica that was attached without the verb up.
+guard() { ! is_attached || begin_log; }
+
 # A disk that hangs must not block the unit.
 attempt() { timeout 20 /bin/sh "$0" "$1" "$resource" || true; }
 
-pair() { note; record "$(pair_line)"; unseal; unmark bypassed; }
+pair() { note; record "$(pair_line)"; unseal; unmark bypassed; guard; }
 
 # Compares only the record, whatever the disk holds. The wipe that follows is no bypass.
 owns() {
@@ -96,7 +114,7 @@ up() {
   until [ -b "$disk" ] && [ -b "$meta" ] || [ "$tries" -ge 90 ]; do tries=$((tries + 1)); sleep 1; done
   check
   unseal
-  dmesg | sed -n 's/^\[ *\([0-9.]*\)\].*/\1/p' | tail -n 1 > "$(log_mark)" || true
+  begin_log
   /bin/sh @script@ up "$resource" || { status=$?; attempt seal; exit "$status"; }
   [ ! -e "$pairing.blank" ] ||
     systemd-run --quiet --no-block --collect --description="Wait for the first data on $resource" -- \
@@ -105,8 +123,7 @@ up() {
 }
 
 down() {
-  # the kernel's log ends with this boot
-  ! was_mounted_without_drbd || mark bypassed || true
+  note_logged_mount
   is_attached || exec /bin/sh @script@ down "$resource"
   attempt note
   /bin/sh @script@ down "$resource"
@@ -147,6 +164,6 @@ discard() {
 
 [ "$(readlink -m "$disk")" != "$(readlink -m "$meta")" ] || refuse "$meta is the backing disk itself"
 case $verb in
-  state | check | owns | up | down | note | seal | watch | create | discard | erase | pair) "$verb" ;;
+  state | check | owns | up | down | note | seal | watch | guard | follow | create | discard | erase | pair) "$verb" ;;
   *) echo "unknown command: $verb" >&2; exit 64 ;;
 esac
