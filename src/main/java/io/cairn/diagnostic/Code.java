@@ -180,6 +180,8 @@ public enum Code implements MessageCode {
   FS_SECTOR_SIZES_DIFFER("FS-13", UNCERTAIN, "Replicas on disks with different sector sizes"),
   FS_RECORDED_ERRORS("FS-14", POSSIBLE, "ext4 has recorded errors"),
   FS_SHUT_DOWN("FS-15", POSSIBLE, "File system has shut down"),
+  FS_FULL("FS-16", POSSIBLE, "File system is full"),
+  FS_XFS_CORRUPTION("FS-17", POSSIBLE, "XFS has detected corruption"),
 
   FW_NO_ADDRESS("FW-01", POSSIBLE, "Node without an address"),
   FW_FORWARDED_PORTS("FW-02", POSSIBLE, "Forwarded ports bypass the firewall"),
@@ -366,7 +368,7 @@ public enum Code implements MessageCode {
       "NODE-41", POSSIBLE, "The cluster file omits a layer that a plan would break"),
   NODE_NEWER_SCRIPTS("NODE-42", POSSIBLE, "A later version of Cairn has set up the nodes"),
   NODE_DOWNGRADE("NODE-43", POSSIBLE, "The plan would downgrade the node scripts"),
-  NODE_OMITTED_LAYER_DOWN("NODE-44", POSSIBLE, "A layer that the cluster file omits does not run"),
+  NODE_OMITTED_LAYER_DOWN("NODE-44", POSSIBLE, "A layer that the cluster file omits has failed"),
 
   NOTIFY_NOT_WATCHING("NOTIFY-01", POSSIBLE, "The watcher for alerts is not running"),
   NOTIFY_UNDELIVERED("NOTIFY-02", POSSIBLE, "Alerts cannot be delivered"),

@@ -7,6 +7,7 @@ import io.cairn.engine.Alerting;
 import io.cairn.engine.fact.Mounts;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
+import io.cairn.graph.storage.FileSystemFormat;
 import io.cairn.shell.Script;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ record FileSystemDamage(Layer.FileSystem layer, NodeName node) {
           shutdown
               + "\nif count=$(ext4_errors); then echo \"errors $count\"; fi"
               + "\ndumpe2fs -h \"$source\" 2> /dev/null | sed -n '/errors/s/^Filesystem state: */state /p'";
-      case XFS -> shutdown;
+      case XFS -> shutdown + "\nif needs_xfs_repair; then echo 'corrupt yes'; fi";
       case BTRFS, GFS2 -> ":";
     };
   }
@@ -61,6 +62,7 @@ record FileSystemDamage(Layer.FileSystem layer, NodeName node) {
             .withShell("printSource", FileSystemGrowth.source(layer))
             .withShell("functions", FUNCTIONS)
             .withShell("hasShutDown", hasShutDown())
+            .withShell("isXfs", layer.format() == FileSystemFormat.XFS)
             .withShell("isWritable", isDeclaredWritable())
             .text(),
         Duration.ZERO);
@@ -82,6 +84,9 @@ record FileSystemDamage(Layer.FileSystem layer, NodeName node) {
           recordedErrors(count + (count.equals("1") ? " error" : " errors") + " recorded"));
     } else if (facts.unit(layer.name(), "state").endsWith("with errors")) {
       findings.add(recordedErrors("marked as having errors"));
+    }
+    if (findings.isEmpty() && facts.unit(layer.name(), "corrupt").equals("yes")) {
+      findings.add(corruption());
     }
     List<String> counters = facts.errors(layer.name());
     if (!counters.isEmpty()) {
@@ -116,6 +121,16 @@ record FileSystemDamage(Layer.FileSystem layer, NodeName node) {
         .saw(seen, "no errors")
         .because(
             "Further writes can spread the damage. Neither a reboot nor a failover repairs the file system: that takes e2fsck.",
+            "Follow 'Repair a file system' in troubleshooting.md. Find the cause first:\n"
+                + kernelLog());
+  }
+
+  private Finding corruption() {
+    return Finding.warning(Code.FS_XFS_CORRUPTION)
+        .at(Location.on(node, layer.mount()))
+        .saw("corrupt metadata in the kernel's log", "no errors")
+        .because(
+            "The affected files cannot be read. A new mount ends this message, but not the damage: that takes xfs_repair.",
             "Follow 'Repair a file system' in troubleshooting.md. Find the cause first:\n"
                 + kernelLog());
   }

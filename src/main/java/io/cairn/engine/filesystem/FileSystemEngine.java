@@ -160,7 +160,11 @@ public final class FileSystemEngine implements Activatable, Alerting, BlockConsu
   @Override
   public List<Alerting.Alert> alerts(NodeName node, Cluster cluster) {
     return FileSystemProbes.on(cluster, node).stream()
-        .map(layer -> new FileSystemDamage(layer, node).alert())
+        .flatMap(
+            layer ->
+                Stream.concat(
+                    Stream.of(new FileSystemDamage(layer, node).alert()),
+                    new FileSystemSpace(layer, node).alert().stream()))
         .toList();
   }
 

@@ -63,7 +63,9 @@ final class FileSystemStates {
 
   private LayerState mounted(
       NodeName node, FileSystemFacts facts, Mounts.Mount mount, List<Finding> wrong) {
-    List<Finding> damage = new FileSystemDamage(layer, node).findings(facts, mount);
+    List<Finding> damage =
+        new ArrayList<>(new FileSystemDamage(layer, node).findings(facts, mount));
+    new FileSystemSpace(layer, node).finding(facts).ifPresent(damage::add);
     boolean failed =
         !wrong.isEmpty()
             || damage.stream().anyMatch(found -> found.severity() == Finding.Severity.ERROR);

@@ -13,6 +13,8 @@ if @hasShutDown@; then
   echo "$path has shut down, and fails all writes."
 elif @isWritable@ && findmnt --noheadings --first-only --output OPTIONS --mountpoint "$path" | grep -q -E '(^|,)(emergency_)?ro(,|$)'; then
   echo "$path is read-only."
+elif @isXfs@ && needs_xfs_repair; then
+  echo "XFS has detected corruption in $path."
 elif errors=$(ext4_errors || btrfs_errors); then
   echo "Errors recorded in $path: $errors."
 fi

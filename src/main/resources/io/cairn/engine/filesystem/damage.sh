@@ -12,3 +12,7 @@ is_aborted() {
   ext4_errors > /dev/null && dmesg 2> /dev/null | grep -E "EXT4-fs \($(kernel_name)\): (mounted|unmounting|Remounting) filesystem" |
     tail -n 1 | grep -q 'Remounting filesystem read-only'
 }
+## XFS keeps no record, and stays mounted after it has read corrupt metadata (fs/xfs/xfs_error.c, xfs_buf_verifier_error).
+needs_xfs_repair() {
+  dmesg 2> /dev/null | grep -E "XFS \($(kernel_name)\): (Mounting V|Unmount and run xfs_repair)" | tail -n 1 | grep -q xfs_repair
+}

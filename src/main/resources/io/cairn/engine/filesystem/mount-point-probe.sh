@@ -6,7 +6,7 @@ source=$(@printSource@) || :
 if [ -n "$source" ]; then echo mounted
   @damage@
   @measure@
-  stat --file-system --format='inodes %d %c' -- "$path"
+  stat --file-system --printf='inodes %d %c\nblocks %a %b %S\n' -- "$path"
 elif [ -d "$path" ]; then
   flags=$(lsattr -d -- "$path" 2>/dev/null)
   echo "directory ${flags%% *}"

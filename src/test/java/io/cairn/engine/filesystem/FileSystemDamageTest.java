@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,9 @@ class FileSystemDamageTest {
       offline() { umount data; "$@" image; mount image data; }
       corrupt() { printf x | dd of=image bs=1 conv=notrunc seek="$(head -c 128M image | grep -a -b -o -m 1 payload | cut -d : -f 1)"; }
       bad_block() { yes payload | head -c 8192 > data/file; offline corrupt; ! cat data/file; }
+      break_directory() { xfs_db -x -c "inode $inode" -c 'dblock 0' -c 'write -c bhdr.hdr.magic 0' "$1"; }
+      bad_directory() { mkdir data/directory; (cd data/directory; touch $(seq 100)); inode=$(stat -c %i data/directory); offline break_directory; ! ls data/directory; }
+      fill() { fallocate --length $(($(df --output=avail data | tail -n 1) - $1))K data/file; }
       mkdir data
       truncate --size 320M image
       "mkfs.$2" -q image
@@ -64,6 +68,10 @@ class FileSystemDamageTest {
       ext4  | rw | mount -o remount,errors=remount-ro data; error | FAILED   | FS-.. FS-14 | /.*
       ext4  | rw | xfs_io -x -c shutdown data                     | FAILED   | FS-15       | .* has shut down.*
       xfs   | rw | xfs_io -x -c shutdown data                     | FAILED   | FS-15       | .* has shut down.*
+      xfs   | rw | bad_directory                                  | DEGRADED | FS-17       | XFS has detected corruption .*
+      xfs   | rw | bad_directory; offline xfs_repair              | OK       | ''          | ''
+      ext4  | rw | fill 2000                                      | DEGRADED | FS-16       | Only .* KiB are free.*
+      ext4  | rw | fill 20000                                     | OK       | ''          | ''
       btrfs | rw | mount -o remount,ro data                       | FAILED   | FS-07       | .* is read-only.
       btrfs | rw | bad_block                                      | DEGRADED | FS-08       | Errors .*: corruption_errs .*
       """)
@@ -98,7 +106,11 @@ class FileSystemDamageTest {
       Files.writeString(
           folder.resolve(probe.name() + ".probe"), "unit() { :; }\n" + probe.script());
     }
-    Files.writeString(folder.resolve("alert"), ENGINE.alerts(NODE, cluster).getFirst().script());
+    Files.writeString(
+        folder.resolve("alert"),
+        ENGINE.alerts(NODE, cluster).stream()
+            .map(alert -> "(\n" + alert.script() + "\n)\n")
+            .collect(Collectors.joining()));
     LocalCommand.Result result =
         LocalCommand.of(
                 "unshare", "--mount", "sh", "-euc", SCRIPT, "sh", folder.toString(), format, fault)
@@ -129,6 +141,6 @@ class FileSystemDamageTest {
 
     assertThat(ENGINE.alerts(NODE, stack.context().cluster()))
         .extracting(alert -> alert.layer().text())
-        .containsExactly("shop-data");
+        .containsExactly("shop-data", "shop-data");
   }
 }
