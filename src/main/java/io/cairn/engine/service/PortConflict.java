@@ -3,13 +3,17 @@ package io.cairn.engine.service;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
+import io.cairn.engine.Alerting;
 import io.cairn.engine.Context;
 import io.cairn.engine.FailbackCheck;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
+import io.cairn.graph.policy.Failover;
+import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -44,19 +48,52 @@ record PortConflict(Layer.Service layer, Context context) {
         .orElse("");
   }
 
-  /** Only a wildcard address is the same on both nodes. */
   static Optional<FailbackCheck> failbackCheck(
       Layer.Service layer, NodeName node, Cluster cluster) {
+    return conflicts(layer, node, cluster)
+        .map(script -> new FailbackCheck(Code.SERVICE_PORT_IN_USE, script));
+  }
+
+  /** Without Pacemaker, a standby cannot learn whether the service itself uses the port. */
+  static Optional<Alerting.Alert> alert(Layer.Service layer, NodeName node, Cluster cluster) {
+    return conflicts(layer, node, cluster)
+        .filter(
+            _ ->
+                cluster.mobility(layer).resource().stream()
+                    .anyMatch(resource -> cluster.failover(resource) == Failover.AUTOMATIC))
+        .map(
+            conflicts ->
+                new Alerting.Alert(
+                    layer.name(),
+                    "warning",
+                    new Alerting.Notice(
+                        "standby-broken", node + " could not take over " + layer.name()),
+                    new Alerting.Notice(
+                        "standby-repaired", "the port of " + layer.name() + " is free on " + node),
+                    Script.resource(PortConflict.class, "port-alert.sh")
+                        .withoutFinalNewline()
+                        .withShell("listeners", probe(layer, cluster).strip())
+                        .withShell("conflicts", conflicts)
+                        .with("unit", layer.unit())
+                        .with("cgroup", cgroup(layer))
+                        .with("attribute", "cairn-listens-" + layer.name())
+                        .text(),
+                    Duration.ofMinutes(2)));
+  }
+
+  /** Shell that names the other listeners. Only a wildcard address is the same on both nodes. */
+  private static Optional<String> conflicts(Layer.Service layer, NodeName node, Cluster cluster) {
     return Optional.of(probe(layer, cluster).strip())
         .filter(probe -> !probe.isEmpty() && !mayBeFreed(layer, node, cluster))
         .map(
             probe ->
-                new FailbackCheck(
-                    Code.SERVICE_PORT_IN_USE,
-                    "%s | grep -v -F %s | awk '$5 ~ /^(\\*|0.0.0.0|\\[::\\]):/ { print \"another program listens on \" $5 }'"
-                        .formatted(
-                            probe,
-                            Shell.quote("/" + layer.unit().replaceFirst("\\.service$", "")))));
+                "%s | grep -v -F %s | awk '$5 ~ /^(\\*|0.0.0.0|\\[::\\]):/ { print \"another program listens on \" $5 }'"
+                    .formatted(probe, Shell.quote(cgroup(layer))));
+  }
+
+  /** A part of the path of each control group of the service. */
+  private static String cgroup(Layer.Service layer) {
+    return "/" + layer.unit().replaceFirst("\\.service$", "");
   }
 
   Optional<Finding> finding(NodeName node) {

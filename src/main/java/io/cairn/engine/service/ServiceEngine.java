@@ -102,8 +102,11 @@ public final class ServiceEngine
   @Override
   public List<Alert> alerts(NodeName node, Cluster cluster) {
     return ServiceProbes.only(cluster.bottomUpOn(node)).stream()
-        .flatMap(layer -> DataSurvey.of(layer, cluster).stream())
-        .map(survey -> survey.alert(node))
+        .flatMap(
+            layer ->
+                Stream.concat(
+                    DataSurvey.of(layer, cluster).map(survey -> survey.alert(node)).stream(),
+                    PortConflict.alert(layer, node, cluster).stream()))
         .toList();
   }
 

@@ -1,8 +1,15 @@
 ## What a standby lacks for the start of a resource's layers. Each line is "fault TEXT" if the start would fail, or
-## "doubt TEXT" if it may. Arguments: the replicated mount points, one on each line, and then LAYER:UNIT for each layer.
-# shellcheck disable=SC2086 # unit names have no spaces
+## "doubt TEXT" if it may. Arguments: the replicated mount points, one on each line, and then LAYER:UNIT for each layer,
+## beginning with the resource's target.
+# shellcheck disable=SC2013,SC2086 # unit names have no spaces
 mounts=$1 units=''
 shift
+## the target also starts the layers that the cluster file omits
+for each in $(sed -n '/^Wants=cairn-boot-/d; s/^Wants=//p' "/etc/systemd/system/${1#*:}"); do
+  case "$* " in *":$each "*) continue ;; esac
+  for file in "/etc/systemd/system/$each.d"/cairn-state-*.conf; do [ ! -e "$file" ] || continue 2; done
+  set -- "$@" "$each:$each"
+done
 for each; do
   [ ! -e "@markers@${each%%:*}" ] || continue
 ## a layer that is not applied yet, or was destroyed, has neither file
@@ -75,18 +82,40 @@ comes_later() {
 ## 2 is the status for an unknown key (getent(1))
 lacks_account() { getent -- "$1" "$2" > /dev/null; [ $? = 2 ]; }
 
-## Debian's unit runs pg_ctlcluster(1) as root, and so names none of these. They are doubts, because
-## postgresql.auto.conf on the replicated disk may override the settings.
+as_postgres() (cd / && exec setpriv --reuid=postgres --regid="$(id --group postgres)" --init-groups "$@")
+
+## -C reads the configuration as a start does (postgres(1)), and so finds a locale that is not installed. A missing file
+## may be on the replicated disk.
+check_postgresql_settings() { # VERSION DIRECTORY
+  server=/usr/lib/postgresql/$1/bin/postgres
+  [ -x "$server" ] || return 0
+  if said=$(as_postgres timeout 10 "$server" -C shared_preload_libraries -D "$2" 2>&1); then
+    for library in $(printf '%s\n' "$said" | grep -v 'LOG: ' | tr ',"' '  '); do
+      case $library in */* | *.*) continue ;; esac
+      [ -e "/usr/lib/postgresql/$1/lib/$library.so" ] || echo "doubt $unit preloads $library, which is not installed"
+    done
+  else
+    case $said in
+      *'No such file'*) ;;
+      *'contains errors'* | *'Permission denied'*)
+        echo "$level $unit cannot use its configuration: $(printf '%s\n' "$said" | sed -n -E '/skipping missing/d; s/.*(LOG|FATAL): *//; p; q')" ;;
+    esac
+  fi
+}
+
+## Debian's unit runs pg_ctlcluster(1) as root, and so names none of these. The files are doubts, because
+## postgresql.auto.conf on the replicated disk may name others.
 check_postgresql() {
   ! lacks_account passwd postgres || { echo "$level $unit needs the user postgres, which does not exist"; return; }
   [ -z "$(find /run/postgresql -maxdepth 0 ! -user postgres ! -perm -002 ! \( -group postgres -perm -020 \) 2> /dev/null)" ] ||
     echo "doubt $unit cannot write to /run/postgresql"
   conf=/etc/postgresql/${1%%-*}/${1#*-}
+  check_postgresql_settings "${1%%-*}" "$conf"
   awk 1 "$conf/postgresql.conf" "$conf"/conf.d/*.conf 2> /dev/null | awk -F "[ \t\r='#]+" '
     { sub(/^[ \t]+/, ""); is[$1] = $2 }
     END { print is["hba_file"]; if (is["ssl"] == "on") print is["ssl_cert_file"] "\n" is["ssl_key_file"] }' |
     while read -r file; do
-      case $file in /*) [ -e "$file" ] || comes_later "$file" || echo "doubt $unit needs the file $file, which is missing" ;; esac
+      case $file in /*) as_postgres test -r "$file" || comes_later "$file" || echo "doubt $unit needs the file $file, which is missing or unreadable" ;; esac
     done
 }
 

@@ -21,10 +21,23 @@ setting() {
   case $properties in *"$newline$1="*) value=${properties#*"$newline$1="}; value=${value%%"$newline"*} ;; esac
 }
 
+## as_service COMMAND...: as the unit's user, to whom a file may be unreadable. MariaDB skips such a file without an error.
+as_service() (
+  setting User
+  group=$(id --group -- "${value:-0}") && [ "$group" != 0 ] || exec "$@"
+  cd / && exec setpriv --reuid="$value" --regid="$group" --init-groups "$@"
+)
+
 ## Prints CLASS:MOUNTPOINT lines, from tables alone (proc_pid_mountinfo(5)). Only 'inside' and 'outside' are entered:
-## a 'closed' file system is unmounted or shared, and an 'opaque' one may hang, or may follow the service.
+## a 'closed' file system is unmounted or shared, and an 'opaque' one may hang, or may follow the service. A bind mount in
+## fstab follows only if the start mounts it: by its options, or because the unit names it, as postgresql@.service does its home.
 mount_classes() {
-  grep -h -s '^Where *=' /etc/systemd/system/*mount | awk -v moving="$moving" -v shared="$shared" '
+  grep -h -s '^Where *=' /etc/systemd/system/*mount | unit=$properties awk -v moving="$moving" -v shared="$shared" '
+    function is_started(at, options,    name) {
+      name = substr(at, 2); gsub(/\//, "-", name)
+      return options ~ /x-systemd[.](automount|wanted-by|required-by)/ || at ~ /^\/var\/lib\/postgresql|[^A-Za-z0-9_\/]/ ||
+        index(ENVIRON["unit"], name ".mount") || index(ENVIRON["unit"], "mount " at)
+    }
     BEGIN {
       remote = "^(nfs|cifs|smb|ceph|gluster|fuse[.]|autofs|gfs2|ocfs2|9p|virtiofs)"
       split(moving, own, " "); split(shared, common, " ")
@@ -35,7 +48,7 @@ mount_classes() {
       }
       while ((getline) > 0) { sub(/^Where *= */, ""); sub(/[\/ ]+$/, ""); if (!($0 in class)) class[$0] = "opaque" }
       while ((getline < "/etc/fstab") > 0) if ($1 !~ /^#/ && !($2 in class))
-        for (i in own) if ($3 ~ remote || index($1 "/", own[i] "/") == 1) class[$2] = "opaque"
+        for (i in own) if ($3 ~ remote || (index($1 "/", own[i] "/") == 1 && is_started($2, $4))) class[$2] = "opaque"
       for (i in own) if (own[i] in device) for (at in device) if (device[at] == device[own[i]]) class[at] = "opaque"
       for (i in own) class[own[i]] = (own[i] in device) ? "inside" : "closed"
       for (i in common) class[common[i]] = "closed"
@@ -155,7 +168,7 @@ mariadb_paths() {
 $properties
 END
   ## the server does not read root's ~/.my.cnf
-  if ! options=$(HOME=/nonexistent timeout 10 my_print_defaults "$@" --mysqld); then
+  if ! options=$(as_service env HOME=/nonexistent timeout 10 my_print_defaults "$@" --mysqld); then
     unknown 'my_print_defaults could not read the configuration'
     return 0
   fi
@@ -271,11 +284,12 @@ END
 ## Fails while DRBD has suspended I/O, because a look at the data would hang.
 data_paths() {
   foreign='' processes='' servers='postgres mariadbd mysqld'
+  properties=$newline$(timeout 10 systemctl show --property=ActiveState,MainPID,ControlGroup,Wants,ConsistsOf,ExecStart \
+    --property=User,Requires,BindsTo,ExecStartPre,Environment,EnvironmentFiles,WorkingDirectory \
+    --property=BindPaths,RootDirectory,RootImage -- "$service")$newline ||
+    { unknown "systemd did not describe $service"; return 0; }
   classes=$newline$(mount_classes)$newline
   case $classes in *"${newline}suspended$newline"*) return 1 ;; esac
-  properties=$newline$(timeout 10 systemctl show --property=ActiveState,MainPID,ControlGroup,Wants,ConsistsOf,ExecStart \
-    --property=Environment,EnvironmentFiles,WorkingDirectory,BindPaths,RootDirectory,RootImage -- "$service")$newline ||
-    { unknown "systemd did not describe $service"; return 0; }
   setting ExecStart
   command=${value#*'argv[]='}
   command=${command%%' ; ignore_errors='*}

@@ -24,6 +24,14 @@ final class StartNeedsTest {
       PATH=/usr/local/bin:$PATH
       shows() { name=$1.service; shift; printf '%s\\n' Id=$name LoadState=loaded "$@" >> /units/$name; }
       runs() { shows db "Exec$1={ path=$2 ; argv[]=$2 ${3-} ; ignore_errors=${4-no} ; start_time=[n/a] }"; }
+      postgresql() {
+        echo postgres:x:500:500::/:/bin/sh >> /etc/passwd
+        version=$(ls /usr/lib/postgresql | tail -n 1)
+        conf=/etc/postgresql/$version/main/postgresql.conf
+        mkdir -p "${conf%/*}"
+        printf '%s\\n' "data_directory = '/srv/data/main'" "$@" > "$conf"
+        shows db Id=postgresql@$version-main.service
+      }
       unit() { active=${primary-inactive}; }
       """;
 
@@ -59,6 +67,7 @@ final class StartNeedsTest {
           shows db Wants=db@a.service; shows db@a LoadState=masked | fault db@a.service is masked
           shows db "Wants=db@a.service db@b.service"; shows db@a LoadState=masked; shows db@b | doubt db@a.service is masked
           shows db Requires=b.service; shows b; runs Start /opt/db | doubt db.service needs the program /opt/db,
+          shows db; shows b LoadState=masked; cd /etc/systemd/system; touch b.service; echo Wants=b.service > cairn-r0.target | fault b.service is masked
           shows db Group=g | fault db.service needs the group g,
           shows db "EnvironmentFiles=/etc/a b (ignore_errors=no)" | fault db.service needs the file /etc/a b,
           shows db WorkingDirectory=/srv/data2 | fault db.service needs the directory /srv/data2,
@@ -88,11 +97,30 @@ final class StartNeedsTest {
           ln -s /srv/data/app /opt; runs Start /opt/db
           echo "nas:/ /opt nfs noauto" > /etc/fstab; runs Start /opt/db
           touch "/a b"; runs Start /bin/sh "/a b"
+          postgresql
+          postgresql "include '/srv/data/more.conf'"
           shows db LoadState=masked; primary=active
           shows db LoadState=not-found; rm -r /etc/systemd/system/db.service.d
           """)
   void raisesNoFalseAlarm(String setUp) {
     assertThat(probe(setUp)).isEmpty();
+  }
+
+  /** With the real server. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          postgresql "lc_messages = 'xx_XX.UTF-8'" | fault | invalid value for parameter "lc_messages"
+          postgresql max_conections=5 | fault | unrecognized configuration parameter "max_conections"
+          postgresql; chmod 600 $conf | fault | Permission denied
+          postgresql "shared_preload_libraries = 'plpgsql, gone'" | doubt | preloads gone,
+          postgresql "hba_file = '/etc/shadow'"; chmod 600 /etc/shadow | doubt | /etc/shadow, which is missing or unreadable
+          """)
+  void reportsAConfigurationThatPostgresqlCannotUse(String setUp, String level, String text) {
+    assertThat(probe(setUp)).startsWith("start r0 " + level).contains(text).hasLineCount(1);
   }
 
   @Test

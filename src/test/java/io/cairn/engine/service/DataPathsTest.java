@@ -72,6 +72,14 @@ final class DataPathsTest {
   }
 
   @Test
+  void findsAnOptionFileThatTheServerCannotRead() {
+    String configure = "mariadb_options datadir=/data; unit /usr/sbin/mariadbd User=db";
+    assertThat(
+            findings(configure, configure + "; chmod 600 /etc/mysql/my.cnf; mkdir /var/lib/mysql"))
+        .containsExactly("SERVICE-21 on n2, datadir is in /var/lib/mysql");
+  }
+
+  @Test
   void findsMariadbsTablesAndBinaryLog() {
     String active =
         """
@@ -159,7 +167,10 @@ final class DataPathsTest {
       db | 24 24 | unit '/usr/sbin/mariadbd --defaults-file=/etc/gone'
       db | 24 24 | unit /usr/sbin/mariadbd BindPaths=/data:/var/lib/mysql:rbind
       db | 24 24 | mariadb_options; ln -s mysql /var/lib/mysql
-      db | 24 24 | mariadb_options; echo '/data/mysql /var/lib/mysql none bind,noauto' > /etc/fstab
+      db | 20 21 | mariadb_options; echo '/data/mysql /var/lib/mysql none bind,noauto' > /etc/fstab
+      db | 24 24 | mariadb_options; echo '/data/mysql /var/lib/mysql none bind,noauto,x-systemd.automount' > /etc/fstab
+      db | 24 24 | mariadb_options; unit /usr/sbin/mariadbd Requires=var-lib-mysql.mount; echo '/data/mysql /var/lib/mysql none bind,noauto' > /etc/fstab
+      db | ``    | mariadb_options datadir=/data; unit /usr/sbin/mariadbd User=db
       db | 24 24 | mariadb_options datadir=/data log_bin=/nas/bin; echo 'nas:/ /nas nfs4' > /etc/fstab
       db | 20 21 | redis_options 'dir /srv'
       db | 20 21 | redis_options 'dir /srv' 'save ""' 'appendonly yes'
