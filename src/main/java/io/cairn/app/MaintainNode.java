@@ -5,6 +5,8 @@ import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.engine.Context;
+import io.cairn.engine.OmittedLayers;
+import io.cairn.engine.fact.InstalledUnit;
 import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
@@ -50,6 +52,12 @@ public record MaintainNode(Invocation invocation, String name, boolean offline) 
       throw new UserException(
           "%s, so the cluster would lose quorum without %s. Repair that first; nothing was changed."
               .formatted(needed.get(), node));
+    }
+    Optional<InstalledUnit> stranded = OmittedLayers.strandedOn(node, context);
+    if (stranded.isPresent()) {
+      throw new UserException(
+          "%s would stay active on %s, because it is not in the cluster file. Nothing was changed.\n%s"
+              .formatted(stranded.get().words(), node, OmittedLayers.CORRECTION));
     }
     session.expect(() -> evacuationPlans(session, context, node, mode));
     for (Layer.Drbd resource : Recovery.inUse(context, node)) {

@@ -12,6 +12,7 @@ import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
+import io.cairn.graph.policy.Failover;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -52,11 +53,15 @@ public record OmittedLayers(List<InstalledUnit> units) {
    * unit.
    */
   private static boolean supersedes(Layer layer, InstalledUnit unit, NodeName node) {
-    return (layer instanceof Layer.FileSystem
-            && unit.description().equals("File system " + layer.name() + " (Cairn)"))
+    return (layer instanceof Layer.FileSystem && mounts(unit, layer.name().text()))
         || (layer instanceof Layer.Address ip
             && unit.description()
                 .equals("Address " + ip.sites().addressOn(node).address() + " (Cairn)"));
+  }
+
+  /** Only the description of a mount unit names its layer. */
+  private static boolean mounts(InstalledUnit unit, String fileSystem) {
+    return unit.description().equals("File system " + fileSystem + " (Cairn)");
   }
 
   /** None if the node did not answer. */
@@ -105,12 +110,32 @@ public record OmittedLayers(List<InstalledUnit> units) {
         .filter(unit -> !on(standby, context).hasUnit(unit.name()));
   }
 
+  /** Whether omitted-unit-probe.sh has found that fault of the unit on the node. */
+  public static boolean reports(NodeName node, String fault, InstalledUnit unit, Context context) {
+    return context.facts(node).flatMap(facts -> facts.reply(NotifyMarker.PROBE)).stream()
+        .flatMap(reply -> reply.out().lines())
+        .anyMatch(("undeclared-" + fault + " " + unit.name())::equals);
+  }
+
+  /** An omitted resource that may be active on the node, and that no Pacemaker would move away. */
+  public static Optional<InstalledUnit> strandedOn(NodeName node, Context context) {
+    return on(node, context)
+        .resources()
+        .filter(_ -> context.cluster().failover() == Failover.MANUAL)
+        .filter(unit -> !reports(node, "inactive", unit, context))
+        .findFirst();
+  }
+
   public boolean hasUnit(String name) {
     return units.stream().anyMatch(unit -> unit.name().equals(name));
   }
 
   public boolean hasLayer(String name) {
     return units.stream().anyMatch(unit -> unit.layer().equals(Optional.of(name)));
+  }
+
+  public boolean hasFileSystem(String name) {
+    return units.stream().anyMatch(unit -> mounts(unit, name));
   }
 
   public boolean hasResource(String name) {

@@ -93,14 +93,13 @@ public final class Destroy {
     List<Layer> remaining = new ArrayList<>(cluster.bottomUp());
     Plan plan = Plan.EMPTY;
     for (Layer layer : topDown) {
-      plan = plan.then(Plan.of(context.engines().of(layer).destroy(layer, context)));
       remaining.remove(layer);
+      Plan destruction = Plan.of(context.engines().of(layer).destroy(layer, context));
       plan =
-          plan.then(
-              Plan.of(
-                  layer instanceof Layer.Drbd resource
-                      ? CibRemoval.of(resource, context).stream().toList()
-                      : TargetRemoval.of(layer, remaining, context)));
+          layer instanceof Layer.Drbd resource
+              ? plan.then(destruction)
+                  .then(Plan.of(CibRemoval.of(resource, context).stream().toList()))
+              : plan.then(Plan.of(TargetRemoval.of(layer, remaining, context))).then(destruction);
       // a new layer of that name would be stopped from the start
       plan =
           plan.then(

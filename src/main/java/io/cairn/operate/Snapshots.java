@@ -1,6 +1,8 @@
 package io.cairn.operate;
 
 import io.cairn.engine.Context;
+import io.cairn.engine.OmittedLayers;
+import io.cairn.engine.fact.InstalledUnit;
 import io.cairn.engine.filesystem.CloneIdentity;
 import io.cairn.engine.lvm.ThinClone;
 import io.cairn.engine.lvm.VolumeSnapshots;
@@ -152,19 +154,26 @@ public final class Snapshots {
    */
   private Optional<String> neighbors(Layer named, SnapshotTarget.Volumes volumes) {
     Cluster cluster = context.cluster();
-    List<String> others =
+    List<Layer> storage =
         volumes.all().stream()
             .flatMap(volume -> cluster.upFrom(volume).stream())
-            .filter(storage -> !(storage instanceof Layer.Top))
-            .flatMap(storage -> cluster.above(storage).stream())
+            .filter(layer -> !(layer instanceof Layer.Top))
+            .toList();
+    Stream<String> omitted =
+        OmittedLayers.onAnyNode(context)
+            .needing(storage, cluster)
+            .filter(unit -> unit.kind() != InstalledUnit.Kind.ADDRESS)
+            .map(InstalledUnit::words);
+    Stream<String> declared =
+        storage.stream()
+            .flatMap(layer -> cluster.above(layer).stream())
             .filter(
                 user ->
                     user instanceof Layer.Top
                         && !(user instanceof Layer.Address || user instanceof Timer)
                         && !user.equals(named))
-            .map(user -> user.name().text())
-            .distinct()
-            .toList();
+            .map(user -> user.name().text());
+    List<String> others = Stream.concat(declared, omitted).distinct().toList();
     return named instanceof Layer.Top && !others.isEmpty()
         ? Optional.of(String.join(", ", others))
         : Optional.empty();

@@ -79,12 +79,14 @@ record AppliedFiles(Map<NodeName, NodeFacts> nodes) {
   Stream<String> lostBy(ManagedFile file, NodeName node) {
     String installed =
         Objects.requireNonNull(nodes.get(node)).reply(probe(file)).map(Reply::out).orElse("");
-    // the other alerts end with their layers' declaration (docs/change.md)
+    // the list of layers is that of the backups and timers, which end with their declaration;
+    // start_needs finds omitted layers in the target
     Stream<String> lines =
         file.path().startsWith(NotifyMarker.HOME)
             ? new KeptEntries(installed)
                 .lines().stream()
-                    .filter(line -> line.function().matches("each_(resource|workload)"))
+                    .filter(line -> line.function().startsWith("each_"))
+                    .filter(line -> !line.text().contains("start_needs"))
                     .flatMap(line -> line.text().lines())
             : installed.lines();
     if (file.content() instanceof ManagedFile.Content.Block block) {

@@ -8,6 +8,7 @@ import io.cairn.cluster.ParseResult;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
 import io.cairn.engine.OmittedLayers;
+import io.cairn.engine.fact.InstalledUnit;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.PlanSymbol;
@@ -232,6 +233,50 @@ final class OmissionTest {
 
     assertThat(Destroy.plan(context, data, data))
         .isEqualTo(new Destroy.Feasibility.Unnamed(Set.of("postgresql.service")));
+  }
+
+  /** Pacemaker must never find a unit in the target whose layer is gone. */
+  @Test
+  void destroyTakesALayerOutOfItsTargetFirst(@TempDir Path scratch) throws Exception {
+    ClusterTree file = file("database/applied");
+    Context context =
+        applied("database/applied", file, scratch).seenWith(file.cluster().orElseThrow());
+    Set<LayerName> service = Set.of(new LayerName("db"));
+
+    assertThat(
+            ((Destroy.Feasibility.Possible)
+                    Destroy.plan(
+                        new Context(
+                            context.cluster(), context.observed(), context.engines(), service),
+                        service,
+                        service))
+                .plan()
+                .steps())
+        .extracting(Step::id)
+        .startsWith("db/unlist@db1", "db/unlist@db2")
+        .contains("db/forget@db1");
+  }
+
+  @Test
+  void aFirstFirewallIsRefusedBesideAnOmittedResource(@TempDir Path scratch) throws Exception {
+    ClusterTree file = file("database/applied");
+    AppliedFiles nodes = applied("database/applied", file.withoutKey("firewall"), scratch);
+    ClusterTree omitting = file.withoutLayer("r0");
+
+    assertThat(errors(nodes.seenWith(omitting.cluster().orElseThrow()))).contains("NODE-41");
+    assertThat(errors(nodes.seenWith(omitting.withoutKey("firewall").cluster().orElseThrow())))
+        .doesNotContain("NODE-41");
+  }
+
+  @Test
+  void withManualFailoverNothingMovesAnOmittedResourceAway(@TempDir Path scratch) throws Exception {
+    ClusterTree file = file("database/applied");
+    Context context =
+        applied("database/applied", file, scratch)
+            .seenWith(file.withoutLayer("r0").cluster().orElseThrow());
+
+    assertThat(OmittedLayers.strandedOn(new NodeName("db1"), context).flatMap(InstalledUnit::layer))
+        .contains("r0");
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.Engine;
 import io.cairn.engine.Health;
 import io.cairn.engine.NodeState;
+import io.cairn.engine.OmittedLayers;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Step;
@@ -158,10 +159,29 @@ public final class FirewallEngine implements Engine {
                         context.facts(node).stream()
                             .flatMap(
                                 facts ->
-                                    Stream.concat(
-                                        bypass(node, facts, rules).stream(),
-                                        closedTunnels(node, facts, rules))))
+                                    Stream.of(
+                                            bypass(node, facts, rules).stream(),
+                                            closedTunnels(node, facts, rules),
+                                            closedReplication(node, facts, context))
+                                        .flatMap(each -> each)))
                 .toList());
+  }
+
+  /**
+   * The first rules have no ports to carry over, and a connected DRBD has no listening socket by
+   * which the plan would name its port (drbd_receiver.c, conn_connect).
+   */
+  private static Stream<Finding> closedReplication(
+      NodeName node, NodeFacts facts, Context context) {
+    return OmittedLayers.on(node, context)
+        .resources()
+        .filter(_ -> facts.file(Ruleset.RULES).isMissing())
+        .map(
+            unit ->
+                OmittedLayers.refusal(
+                    node,
+                    unit,
+                    "The new firewall would close its port, and its replicas could not connect again."));
   }
 
   /** Only before the first rules: a VPN client has another port after each start. */

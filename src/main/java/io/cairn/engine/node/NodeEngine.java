@@ -83,7 +83,7 @@ public final class NodeEngine implements Alerting, FailbackCheck.Source {
                     NodeStates.of(context, node, needs).stream(),
                     Stream.of(
                             StartNeeds.state(node, context),
-                            new OmissionRules(node, context).state())
+                            new OmittedLayerHealth(node, context).state())
                         .flatMap(Optional::stream)))
         .toList();
   }

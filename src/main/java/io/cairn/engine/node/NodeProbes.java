@@ -46,6 +46,7 @@ final class NodeProbes {
                 TunnelMarker.SCRIPT,
                 ReleaseMarker.SCRIPT,
                 TimerMarker.SCRIPT,
+                OmittedLayerHealth.probe(node, cluster),
                 Smart.SCRIPT,
                 candidates(packages))));
     probes.add(new Probe(TIME, TIME_SCRIPT, TimeFacts.UNITS));
@@ -58,9 +59,7 @@ final class NodeProbes {
               SERVICES,
               "unit drbd.service; echo \"$enabled\""
                   + (hasLxc ? "\n" + LXC_WAITS : "")
-                  + StartNeeds.probe(starts)
-                  + "\n"
-                  + OmissionRules.probe(node, cluster),
+                  + StartNeeds.probe(starts),
               Stream.concat(Stream.of("drbd.service"), starts.stream().map(StartNeeds::primaryUnit))
                   .toList()));
     }

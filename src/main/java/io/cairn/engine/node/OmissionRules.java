@@ -4,16 +4,12 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.NodeState;
 import io.cairn.engine.OmittedLayers;
 import io.cairn.engine.fact.InstalledUnit;
-import io.cairn.engine.systemd.MemberUnits;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
-import io.cairn.shell.Script;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,43 +55,6 @@ record OmissionRules(NodeName node, Context context) {
                     unit,
                     "This node would not get the layer, and a failback to it would end the layer."))
         .toList();
-  }
-
-  static String probe(NodeName node, Cluster cluster) {
-    return Script.resource(OmissionRules.class, "omitted-probe.sh")
-        .with(
-            "declared",
-            cluster.bottomUpOn(node).stream()
-                .flatMap(layer -> Units.active(layer, cluster).stream())
-                .collect(Collectors.joining(" ")))
-        .withShell("works", MemberUnits.work("\"$wanted\""))
-        .text();
-  }
-
-  /** Empty unless an omitted layer over an active DRBD resource is down. */
-  Optional<NodeState> state() {
-    List<String> lines =
-        context.facts(node).flatMap(facts -> facts.reply(NodeProbes.SERVICES)).stream()
-            .flatMap(reply -> reply.out().lines())
-            .toList();
-    return OmittedLayers.on(node, context).units().stream()
-        .filter(unit -> lines.contains("undeclared-down " + unit.name()))
-        .map(unit -> unit.words() + " does not run")
-        .reduce((one, other) -> one + "; " + other)
-        .map(
-            seen ->
-                new NodeState(
-                    node,
-                    "omitted layers",
-                    Health.DEGRADED,
-                    seen,
-                    List.of(
-                        Finding.warning(Code.NODE_OMITTED_LAYER_DOWN)
-                            .at(Location.of(node))
-                            .saw(seen, "")
-                            .because(
-                                "Its DRBD resource is active on this node, so the layer should run.",
-                                OmittedLayers.CORRECTION))));
   }
 
   private Finding report(List<InstalledUnit> units) {

@@ -180,7 +180,7 @@ record StartNeeds(Layer.Drbd resource, NodeName node, Cluster cluster) {
             "After a failover to " + node + ", a layer would not start.",
             "Repair that on "
                 + node
-                + ", for example with 'systemctl unmask UNIT' or 'apt reinstall PACKAGE'. To restore Cairn's own files:\n  cairn apply");
+                + ", for example with 'systemctl unmask UNIT' or 'apt reinstall PACKAGE'. To restore Cairn's own files, declare any omitted layer again, and run:\n  cairn apply");
   }
 
   private Finding doubt(String seen) {

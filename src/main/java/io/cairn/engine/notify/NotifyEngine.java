@@ -37,8 +37,7 @@ public final class NotifyEngine implements Engine {
     for (NodeName node : context.cluster().nodes().keySet()) {
       context
           .facts(node)
-          .flatMap(
-              facts -> new NotifyPlanner(context.cluster(), node, facts, context.engines()).step())
+          .flatMap(facts -> new NotifyPlanner(node, facts, context).step())
           .ifPresent(steps::add);
     }
     return List.copyOf(steps);

@@ -1,9 +1,7 @@
 package io.cairn.engine.notify;
 
-import io.cairn.engine.Engines;
-import io.cairn.engine.KeptEntries;
+import io.cairn.engine.Context;
 import io.cairn.engine.NotifyMarker;
-import io.cairn.engine.OmittedLayers;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
@@ -13,22 +11,19 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
-import io.cairn.graph.Cluster;
-import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Notify;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The planner that installs, updates or removes the watcher of one node. */
-record NotifyPlanner(Cluster cluster, NodeName node, NodeFacts facts, Engines engines) {
+record NotifyPlanner(NodeName node, NodeFacts facts, Context context) {
   Optional<Step> step() {
-    if (Watcher.runsOn(node, cluster)) {
-      return cluster.notifications().flatMap(this::install);
+    if (Watcher.runsOn(node, context.cluster())) {
+      return context.cluster().notifications().flatMap(this::install);
     }
     return NotifyMarker.isOn(facts) ? Optional.of(remove()) : Optional.empty();
   }
@@ -37,7 +32,8 @@ record NotifyPlanner(Cluster cluster, NodeName node, NodeFacts facts, Engines en
     // the settings first: their directory marks the node, also after an interrupted step
     List<ManagedFile> changed =
         Stream.of(
-                withOmitted(new WatcherSettings(cluster, receivers, node, engines).file()),
+                new OmittedAlerts(node, facts, context)
+                    .in(new WatcherSettings(context.cluster(), receivers, node, context.engines())),
                 Watcher.script(),
                 Watcher.unit())
             .filter(file -> !file.isIn(facts))
@@ -58,27 +54,6 @@ record NotifyPlanner(Cluster cluster, NodeName node, NodeFacts facts, Engines en
                 .check(polls())
                 .needs(NodeCondition.PACKAGES.on(node))
                 .build());
-  }
-
-  /**
-   * The watcher goes on watching omitted layers. Each entry begins with "$1" and the layer's name.
-   */
-  private ManagedFile withOmitted(ManagedFile settings) {
-    OmittedLayers omitted = OmittedLayers.on(node, cluster, facts);
-    KeptEntries installed = KeptEntries.of(settings.path(), facts);
-    Predicate<KeptEntries.Line> isEntry =
-        line -> line.function().startsWith("each_") && line.words().size() > 2;
-    List<String> names =
-        installed.lines().stream()
-            .filter(isEntry)
-            .map(KeptEntries.Line::words)
-            .filter(words -> omitted.hasLayer(words.get(1)) || omitted.hasUnit(words.get(2)))
-            .map(words -> words.get(1))
-            .filter(
-                name ->
-                    cluster.layers().keySet().stream().map(LayerName::text).noneMatch(name::equals))
-            .toList();
-    return installed.in(settings, isEntry.and(line -> names.contains(line.words().get(1))));
   }
 
   private boolean isNew() {
@@ -137,7 +112,7 @@ record NotifyPlanner(Cluster cluster, NodeName node, NodeFacts facts, Engines en
         .mark(PlanSymbol.CHANGE)
         .says(
             "Remove the alerts, with their history and undelivered messages",
-            cluster.notifications().isEmpty()
+            context.cluster().notifications().isEmpty()
                 ? "the cluster file no longer has 'notify'"
                 : "the node has no layers")
         .runs(

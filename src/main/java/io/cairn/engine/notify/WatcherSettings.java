@@ -41,7 +41,10 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
   private static final long WORKLOAD_SECONDS = 120;
 
   ManagedFile file() {
-    List<NodeName> members = members();
+    return file(checks());
+  }
+
+  ManagedFile file(List<String> checks) {
     return ManagedFile.whole(
             PATH,
             variable("cluster", cluster.name().text())
@@ -49,20 +52,20 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
                 + variable("self", node.text())
                 + variable("webhook", receivers.webhook().orElse(""))
                 + variable("mail", receivers.mail().orElse(""))
-                + variable("members", words(members.stream()))
+                + variable("members", words(members().stream()))
                 + variable("witness", cluster.policy().witness().map(NodeName::text).orElse(""))
                 + variable("layers", words(on(Layer.class).map(layer -> layer.name().text())))
-                + variable("checks", String.join(" ", checks(members)))
+                + variable("checks", String.join(" ", checks))
                 + function("each_resource", on(Layer.Drbd.class).map(this::resource))
                 + function("each_pool", on(Layer.ThinPool.class).map(this::pool))
                 + function("each_standby", on(Layer.Top.class).flatMap(this::standby))
                 + function("each_workload", on(Layer.Top.class).flatMap(this::workload))
-                + conditions())
+                + (checks.contains("conditions") ? conditions() : ""))
         .withMode("0600");
   }
 
   /** The script's functions {@code check_NAME} that have something to check on this node. */
-  private List<String> checks(List<NodeName> members) {
+  List<String> checks() {
     List<String> checks = new ArrayList<>(List.of("arrays", "smart", "system_space", "workloads"));
     on(Layer.Drbd.class)
         .findAny()
@@ -70,7 +73,7 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
     on(Layer.ThinPool.class).findAny().ifPresent(_ -> checks.add("pools"));
     on(Timer.class).findAny().ifPresent(_ -> checks.add("timers"));
     cluster.backup().ifPresent(_ -> checks.add("backups"));
-    if (members.contains(node)) {
+    if (members().contains(node)) {
       checks.addAll(List.of("membership", "bans", "takeovers", "standbys"));
     } else if (on(Layer.Top.class).flatMap(this::standby).findAny().isPresent()) {
       checks.add("changes");
@@ -89,10 +92,8 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
   }
 
   private String conditions() {
-    return alerts().isEmpty()
-        ? ""
-        : Script.resource(WatcherSettings.class, "conditions.sh").text()
-            + function("each_condition", alerts().stream().map(WatcherSettings::condition));
+    return Script.resource(WatcherSettings.class, "conditions.sh").text()
+        + function("each_condition", alerts().stream().map(WatcherSettings::condition));
   }
 
   /** The arguments of {@code check_condition}. */

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The removal of an array and its data; only when it, or a layer below it, was named. */
 final class RaidRemoval {
@@ -53,17 +54,24 @@ final class RaidRemoval {
   /** Whether all arrays of the node are removed; one of them also removes their shared files. */
   private boolean isLast() {
     List<Layer.Raid> all = RaidProbes.on(context.cluster(), view.node());
-    return all.getFirst().equals(view.layer()) && all.stream().allMatch(context::mayDestroy);
+    return all.getFirst().equals(view.layer())
+        && all.stream().allMatch(context::mayDestroy)
+        && listed().allMatch(line -> all.stream().map(RaidRemoval::begin).anyMatch(line::equals));
+  }
+
+  /** The first line of each of Cairn's blocks in mdadm.conf, also of an omitted array. */
+  private Stream<String> listed() {
+    return view.facts().node().file(RaidProbes.CONFIG).found().stream()
+        .flatMap(String::lines)
+        .filter(line -> line.startsWith(new ManagedFile.Content.Block("array ", "").begin()));
+  }
+
+  private static String begin(Layer.Raid array) {
+    return new ManagedFile.Content.Block("array " + array.name(), "").begin();
   }
 
   private boolean isListed() {
-    String begin = new ManagedFile.Content.Block("array " + view.layer().name(), "").begin() + "\n";
-    return view.facts()
-        .node()
-        .file(RaidProbes.CONFIG)
-        .found()
-        .filter(text -> text.contains(begin))
-        .isPresent();
+    return listed().anyMatch(begin(view.layer())::equals);
   }
 
   private Condition stopped() {

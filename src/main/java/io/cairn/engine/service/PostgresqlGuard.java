@@ -1,5 +1,7 @@
 package io.cairn.engine.service;
 
+import io.cairn.engine.Context;
+import io.cairn.engine.OmittedLayers;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.ManagedFile;
@@ -62,6 +64,11 @@ final class PostgresqlGuard {
             .runs(Command.exec("systemctl", "daemon-reload"))
             .needs(NodeCondition.PACKAGES.on(node))
             .build());
+  }
+
+  static boolean guardsOmitted(NodeName node, Context context) {
+    return OmittedLayers.on(node, context).units().stream()
+        .anyMatch(unit -> unit.name().matches("postgresql(@.+)?\\.service"));
   }
 
   /** Nothing while another service needs the guard. A daemon-reload must follow. */

@@ -289,7 +289,10 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
         .mark(PlanSymbol.DESTROY)
         .effect(Effect.DISRUPTIVE)
         .runs(Command.script(new ServiceTriggers(layer, cluster()).release()))
-        .runs(PostgresqlGuard.removal(layer, node, cluster()))
+        .runs(
+            PostgresqlGuard.guardsOmitted(node, context)
+                ? List.of()
+                : PostgresqlGuard.removal(layer, node, cluster()))
         .runs(
             Command.script(
                 """

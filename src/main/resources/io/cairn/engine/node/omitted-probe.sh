@@ -1,16 +1,16 @@
-## Probe: the units that the target of an active DRBD resource starts, that the cluster file lacks, and that do not run.
-## A unit that is stopped or paused, or that yields to another resource, need not run.
-declared=@declared@
-for target in /etc/systemd/system/cairn-*.target; do
-  [ -e "$target" ] && [ -d /run/systemd/system ] || continue
-  resource=${target#/etc/systemd/system/cairn-}
-  while IFS='=' read -r key wanted; do
-    case $key:$wanted in Wants:cairn-boot-* | Wants:cairn-primary-*) continue ;; Wants:*) ;; *) continue ;; esac
-    case " $declared " in *" $wanted "*) continue ;; esac
-    systemctl --quiet is-active -- "cairn-primary-${resource%.target}.service" || break
-    set -- "/etc/systemd/system/$wanted.d"/cairn-state-*.conf
-    [ ! -e "$1" ] || continue
-    ! grep -q -s '^ExecCondition=.*cairn-primary-' "/etc/systemd/system/$wanted" "/etc/systemd/system/$wanted.d/cairn.conf" || continue
-    { systemctl --quiet is-active -- "$wanted" && @works@; } || printf 'undeclared-down %s\n' "$wanted"
-  done < "$target"
+## Probe: the faults of the layers that the node has, and that the cluster file lacks. Without such a layer it starts no program.
+## The patterns are those of InstalledUnit.Kind.
+declared=@declared@ omitted=''
+for file in /etc/systemd/system/cairn-*.service /etc/systemd/system/*.mount /etc/systemd/system/*.d/cairn.conf; do
+  wanted=${file#/etc/systemd/system/}
+  wanted=${wanted%.d/cairn.conf}
+  case " $declared " in *" $wanted "*) continue ;; esac
+  case $wanted in
+    cairn-primary-* | cairn-vg-* | cairn-luks-* | cairn-gluster-* | cairn-address-* | cairn-lxc-* | cairn-machine-* | cairn-compose-*) ;;
+    cairn-* | systemd-networkd* | corosync-* | sbd.*) continue ;;
+  esac
+  { read -r header < "$file"; } 2> /dev/null || continue
+  case $header in '# Managed by Cairn'*) omitted="$omitted $wanted" ;; esac
 done
+# shellcheck disable=SC2086 # unit names have no spaces
+[ -z "$omitted" ] || [ ! -d /run/systemd/system ] || timeout 10 sh -c @judge@ sh $omitted

@@ -15,16 +15,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The removal of a destroyed layer from the target of a DRBD resource that stays. Pacemaker would
- * count the missing unit as a failure, and restart the resource's other layers.
+ * The removal of a layer from the target of a DRBD resource that stays. Pacemaker would count the
+ * missing unit as a failure, and restart the resource's other layers.
  */
 public final class TargetRemoval {
   private TargetRemoval() {}
 
   /**
-   * The steps, which run once the layer is destroyed.
+   * The steps, which precede the destruction of the layer: that may fail, or be interrupted.
    *
-   * @param remaining the layers that exist then; several exports share one unit
+   * @param remaining the layers that exist afterwards; several exports share one unit
    */
   public static List<Step> of(Layer layer, Collection<Layer> remaining, Context context) {
     Cluster cluster = context.cluster();
@@ -54,7 +54,7 @@ public final class TargetRemoval {
 
   private static Step step(Layer layer, String unit, String target, NodeName node) {
     return Step.layer(layer.name(), "unlist", node)
-        .says("Remove " + unit + " from " + target, "the layer is destroyed")
+        .says("Remove " + unit + " from " + target, "the layer is to be destroyed")
         .mark(PlanSymbol.DESTROY)
         .runs(
             Command.script(
