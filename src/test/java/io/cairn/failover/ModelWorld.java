@@ -24,7 +24,7 @@ final class ModelWorld implements Cloneable {
   int vote = NOBODY;
 
   /**
-   * An overruled node has become primary. The search does not go on from here: see
+   * An overruled node has become primary, or is about to. The search does not go on from here: see
    * docs/guarantees.md.
    */
   boolean isInKnownGap;
@@ -94,13 +94,10 @@ final class ModelWorld implements Cloneable {
   /** Follows every event. Clients write whenever they can, which is the worst case. */
   void afterEvent() {
     for (ModelNode node : nodes) {
-      // After a failover that could not promote, the node is the source of the resync. A start that
-      // Pacemaker has decided on is the gap too, however long the model delays it.
+      // after a failover that could not promote, the node is the source of the resync
       node.isOverruled &=
-          node.pending == ModelNode.Pending.START
-              || (node.replica.savedDisk != DiskState.INCONSISTENT
-                  && !node.replica.state.isInSync());
-      isInKnownGap |= node.isOverruled && node.replica.state.primary();
+          node.replica.savedDisk != DiskState.INCONSISTENT && !node.replica.state.isInSync();
+      isInKnownGap |= node.isOverruled && (node.replica.state.primary() || isAboutToStart(node));
       stack(node).noticeQuorum();
       layer(node).checkRecord();
       if (node.runsStack && !node.replica.isSuspended) {
@@ -111,6 +108,17 @@ final class ModelWorld implements Cloneable {
       violate("both nodes run the stack");
     }
     renumberUuids();
+  }
+
+  /**
+   * The node's own Pacemaker starts the stack at once. The model has no clock, and could delay that
+   * start past a person's repair.
+   */
+  private boolean isAboutToStart(ModelNode node) {
+    return !hasRing
+        && stack(node).isQuorate()
+        && node.verdict == ModelNode.Verdict.USABLE
+        && !node.cib.bans(node);
   }
 
   private void write(ModelReplica own, ModelReplica other) {
