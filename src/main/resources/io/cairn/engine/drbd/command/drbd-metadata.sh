@@ -65,12 +65,13 @@ seal() {
 
 unseal() { baseline ''; rm -f "$(log_mark)"; }
 
-# The kernel's log wraps, and ends with a power cut. So a unit follows it, and records a mount at once.
+# The kernel's log wraps, and ends with a power cut. So a unit follows it, and records a mount at once, also while the
+# resource is stopped.
 begin_log() {
   [ -e "$(log_mark)" ] || dmesg | sed -n 's/^\[ *\([0-9.]*\)\].*/\1/p' | tail -n 1 > "$(log_mark)" || true
   systemctl --quiet is-active "cairn-bypass-$resource.service" 2> /dev/null ||
     systemd-run --quiet --no-block --collect --unit="cairn-bypass-$resource" --description="Notice a mount of the backing disk of $resource" \
-      --property="PartOf=cairn-drbd-$resource.service" --property=Restart=always --property=RestartSec=10 -- /bin/sh "$0" follow "$resource" || true
+      --property=Restart=always --property=RestartSec=10 -- /bin/sh "$0" follow "$resource" || true
 }
 
 follow() {
@@ -139,6 +140,8 @@ erase() {
   case $found in blank | orphaned | bypassed | paired) ;; *) refuse "not overwriting $meta, which is $found" ;; esac
   refuse_held "$meta"
   record "$(claim_line)"
+  systemctl stop "cairn-bypass-$resource.service" 2> /dev/null || true
+  rm -f "$(log_mark)"
   unmark blank
   unmark bypassed
   unmark baseline
