@@ -1,5 +1,8 @@
 package io.cairn.operate;
 
+import java.util.stream.Collectors;
+import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.Step;
 import io.cairn.engine.Context;
 import io.cairn.engine.OmittedLayers;
 import io.cairn.engine.drbd.plan.TargetRemoval;
@@ -94,12 +97,7 @@ public final class Destroy {
     Plan plan = Plan.EMPTY;
     for (Layer layer : topDown) {
       remaining.remove(layer);
-      Plan destruction = Plan.of(context.engines().of(layer).destroy(layer, context));
-      plan =
-          layer instanceof Layer.Drbd resource
-              ? plan.then(destruction)
-                  .then(Plan.of(CibRemoval.of(resource, context).stream().toList()))
-              : plan.then(Plan.of(TargetRemoval.of(layer, remaining, context))).then(destruction);
+      plan = plan.then(destruction(layer, remaining, context));
       // a new layer of that name would be stopped from the start
       plan =
           plan.then(
@@ -110,6 +108,29 @@ public final class Destroy {
                       .toList()));
     }
     return plan;
+  }
+
+  /**
+   * A layer leaves its target before anything is removed. But a file system is unmounted first: if
+   * that fails, the stack agent must still know the mount, to end the processes that hold it.
+   */
+  private static Plan destruction(Layer layer, List<Layer> remaining, Context context) {
+    List<Step> steps = context.engines().of(layer).destroy(layer, context);
+    if (layer instanceof Layer.Drbd resource) {
+      return Plan.of(steps).then(Plan.of(CibRemoval.of(resource, context).stream().toList()));
+    }
+    List<Step> unlisting = TargetRemoval.of(layer, remaining, context);
+    Map<Boolean, List<Step>> isEarlier =
+        steps.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    step ->
+                        !unlisting.isEmpty()
+                            && layer instanceof Layer.FileSystem
+                            && step.provides().contains(Condition.stopped(layer.name(), step.node()))));
+    return Plan.of(isEarlier.getOrDefault(true, List.of()))
+        .then(Plan.of(unlisting))
+        .then(Plan.of(isEarlier.getOrDefault(false, List.of())));
   }
 
   /** The units of omitted layers that need one of these, and may have their data there. */

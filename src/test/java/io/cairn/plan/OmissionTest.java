@@ -258,6 +258,18 @@ final class OmissionTest {
   }
 
   @Test
+  void destroyUnmountsAFileSystemWhileItIsStillInItsTarget(@TempDir Path scratch) throws Exception {
+    ClusterTree file = file("database/applied");
+    Context seen = applied("database/applied", file, scratch).seenWith(file.cluster().orElseThrow());
+    Set<LayerName> data = Set.of(new LayerName("data"));
+    Context context = new Context(seen.cluster(), seen.observed(), seen.engines(), data);
+
+    assertThat(((Destroy.Feasibility.Possible) Destroy.plan(context, data, data)).plan().steps())
+        .extracting(Step::id)
+        .containsSubsequence("data/unmount@db1", "data/unlist@db1", "data/wipe@db1");
+  }
+
+  @Test
   void aFirstFirewallIsRefusedBesideAnOmittedResource(@TempDir Path scratch) throws Exception {
     ClusterTree file = file("database/applied");
     AppliedFiles nodes = applied("database/applied", file.withoutKey("firewall"), scratch);
