@@ -76,7 +76,10 @@ record OutageRules(Context context, Members members, NodeName node, PacemakerFac
   private Optional<Finding> disconnected(Layer.Drbd resource, List<LayerState> states) {
     if (!states.stream()
         .allMatch(
-            state -> isUnusable(resource, state.node()) || seen.isBehind(state.node(), resource))) {
+            state ->
+                isUnusable(resource, state.node())
+                    || seen.isBehind(state.node(), resource)
+                    || !seen.sees(state.node()))) {
       return Optional.empty();
     }
     return Optional.of(
@@ -86,8 +89,8 @@ record OutageRules(Context context, Members members, NodeName node, PacemakerFac
             .at(Location.of(resource.name()))
             .saw("no replica is known to be current", "a primary")
             .because(
-                "Pacemaker starts the resource once both replicas are attached and connected.",
-                "Repair the replication link or the disk. If you cannot, power off the node with the"
+                "Pacemaker starts the resource once both nodes are in its cluster, and both replicas are attached and connected.",
+                "Repair the link or the disk, or start Pacemaker. If you cannot, power off the node without Pacemaker, or with the"
                     + " older or missing replica, and name the other one:\n  cairn failover %s NODE"
                         .formatted(resource.name())));
   }
