@@ -1,14 +1,13 @@
 package io.cairn.operate;
 
-import java.util.stream.Collectors;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Step;
 import io.cairn.engine.Context;
 import io.cairn.engine.OmittedLayers;
 import io.cairn.engine.drbd.plan.TargetRemoval;
 import io.cairn.engine.fact.InstalledUnit;
 import io.cairn.engine.machine.DiskListRules;
 import io.cairn.engine.pacemaker.CibRemoval;
+import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** The destroy operation. It removes the named layers with their data, top down. */
 public final class Destroy {
@@ -127,7 +127,8 @@ public final class Destroy {
                     step ->
                         !unlisting.isEmpty()
                             && layer instanceof Layer.FileSystem
-                            && step.provides().contains(Condition.stopped(layer.name(), step.node()))));
+                            && step.provides()
+                                .contains(Condition.stopped(layer.name(), step.node()))));
     return Plan.of(isEarlier.getOrDefault(true, List.of()))
         .then(Plan.of(unlisting))
         .then(Plan.of(isEarlier.getOrDefault(false, List.of())));

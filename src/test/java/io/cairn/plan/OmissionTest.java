@@ -260,7 +260,8 @@ final class OmissionTest {
   @Test
   void destroyUnmountsAFileSystemWhileItIsStillInItsTarget(@TempDir Path scratch) throws Exception {
     ClusterTree file = file("database/applied");
-    Context seen = applied("database/applied", file, scratch).seenWith(file.cluster().orElseThrow());
+    Context seen =
+        applied("database/applied", file, scratch).seenWith(file.cluster().orElseThrow());
     Set<LayerName> data = Set.of(new LayerName("data"));
     Context context = new Context(seen.cluster(), seen.observed(), seen.engines(), data);
 
