@@ -59,6 +59,12 @@ public record MaintainNode(Invocation invocation, String name, boolean offline) 
           "%s would stay active on %s, because it is not in the cluster file. Nothing was changed.\n%s"
               .formatted(stranded.get().words(), node, OmittedLayers.CORRECTION));
     }
+    Optional<InstalledUnit> stopped = PacemakerOperations.strandedOn(node, context);
+    if (stopped.isPresent()) {
+      throw new UserException(
+          "%s would stop, because no node but %s may run it, and it is not in the cluster file. Nothing was changed.\n%s"
+              .formatted(stopped.get().words(), node, OmittedLayers.CORRECTION));
+    }
     session.expect(() -> evacuationPlans(session, context, node, mode));
     for (Layer.Drbd resource : Recovery.inUse(context, node)) {
       // an earlier move may have included it; Pacemaker stops a dual-primary one at standby

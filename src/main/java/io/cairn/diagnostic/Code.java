@@ -230,6 +230,8 @@ public enum Code implements MessageCode {
 
   HA_OVERRULED_NODE("HA-28", POSSIBLE, "A failed node could start with its old data"),
   HA_FAILBACK_WITHHELD("HA-29", POSSIBLE, "A failback is withheld"),
+  HA_OMITTED_NO_FAILOVER(
+      "HA-30", POSSIBLE, "Pacemaker would not fail over a resource that the cluster file omits"),
   KVM_RUNS_TWICE("KVM-01", POSSIBLE, "Virtual machine runs on two nodes"),
   KVM_DISK_NOT_BLANK("KVM-02", POSSIBLE, "Disk of a virtual machine contains other data"),
   KVM_IMAGE_NOT_FOUND("KVM-03", POSSIBLE, "Image of a virtual machine not found"),
@@ -369,6 +371,8 @@ public enum Code implements MessageCode {
   NODE_NEWER_SCRIPTS("NODE-42", POSSIBLE, "A later version of Cairn has set up the nodes"),
   NODE_DOWNGRADE("NODE-43", POSSIBLE, "The plan would downgrade the node scripts"),
   NODE_OMITTED_LAYER_DOWN("NODE-44", POSSIBLE, "A layer that the cluster file omits has failed"),
+  NODE_OMITTED_LAYERS_UNCHECKED(
+      "NODE-45", POSSIBLE, "The layers that the cluster file omits were not checked"),
 
   NOTIFY_NOT_WATCHING("NOTIFY-01", POSSIBLE, "The watcher for alerts is not running"),
   NOTIFY_UNDELIVERED("NOTIFY-02", POSSIBLE, "Alerts cannot be delivered"),

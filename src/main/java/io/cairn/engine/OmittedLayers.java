@@ -3,6 +3,7 @@ package io.cairn.engine;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
+import io.cairn.engine.OmittedUnitReport.Fault;
 import io.cairn.engine.fact.InstalledUnit;
 import io.cairn.engine.fact.InstalledUnit.Kind;
 import io.cairn.engine.fact.NodeFacts;
@@ -110,19 +111,12 @@ public record OmittedLayers(List<InstalledUnit> units) {
         .filter(unit -> !on(standby, context).hasUnit(unit.name()));
   }
 
-  /** Whether omitted-unit-probe.sh has found that fault of the unit on the node. */
-  public static boolean reports(NodeName node, String fault, InstalledUnit unit, Context context) {
-    return context.facts(node).flatMap(facts -> facts.reply(NotifyMarker.PROBE)).stream()
-        .flatMap(reply -> reply.out().lines())
-        .anyMatch(("undeclared-" + fault + " " + unit.name())::equals);
-  }
-
   /** An omitted resource that may be active on the node, and that no Pacemaker would move away. */
   public static Optional<InstalledUnit> strandedOn(NodeName node, Context context) {
     return on(node, context)
         .resources()
         .filter(_ -> context.cluster().failover() == Failover.MANUAL)
-        .filter(unit -> !reports(node, "inactive", unit, context))
+        .filter(unit -> !OmittedUnitReport.on(node, context).has(Fault.INACTIVE, unit))
         .findFirst();
   }
 

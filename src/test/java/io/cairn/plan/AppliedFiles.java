@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -160,6 +161,13 @@ record AppliedFiles(Map<NodeName, NodeFacts> nodes) {
     Map<NodeName, NodeFacts> mixed = new HashMap<>(nodes);
     mixed.put(node, others.nodes().get(node));
     return new AppliedFiles(mixed);
+  }
+
+  AppliedFiles withReply(NodeName node, String probe, UnaryOperator<String> edit) {
+    NodeFacts facts = Objects.requireNonNull(nodes.get(node));
+    Map<String, Reply> replies = new HashMap<>(facts.replies());
+    replies.put(probe, new Reply(0, edit.apply(facts.reply(probe).map(Reply::out).orElse("")), ""));
+    return withNodeOf(new AppliedFiles(Map.of(node, with(facts, replies))), node);
   }
 
   AppliedFiles withoutUnitsOn(NodeName node) {

@@ -7,9 +7,14 @@ import io.cairn.cli.PlanCasesTest;
 import io.cairn.cluster.ParseResult;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
+import io.cairn.engine.ExportMarker;
+import io.cairn.engine.NotifyMarker;
 import io.cairn.engine.OmittedLayers;
+import io.cairn.engine.ScratchRoot;
 import io.cairn.engine.fact.InstalledUnit;
+import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.engine.snapshot.SnapshotName;
+import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
@@ -35,6 +40,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -360,6 +366,137 @@ final class OmissionTest {
                 Move.Mode.LIVE))
         .isInstanceOfSatisfying(
             Refusal.class, refused -> assertThat(refused.why()).contains("NODE-24", "app.service"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "undeclared-damaged var-lib-postgresql.mount It is full., DEGRADED NODE-44",
+    "undeclared-unchecked, OK NODE-45",
+    "undeclared-damaged var-lib-postgresql.mount2 It is full., ''"
+  })
+  void statusTellsWhatTheNodeFoundInAnOmittedLayer(
+      String found, String expected, @TempDir Path scratch) throws Exception {
+    ClusterTree file = file("database/applied");
+    Context context =
+        applied("database/applied", file, scratch)
+            .withReply(new NodeName("db1"), NotifyMarker.PROBE, reply -> reply + found + "\n")
+            .seenWith(file.withoutLayer("data").cluster().orElseThrow());
+
+    assertThat(
+            context.engines().all().stream()
+                .flatMap(engine -> engine.nodeStates(context).stream())
+                .filter(state -> state.aspect().equals("omitted layers"))
+                .map(state -> state.health() + " " + state.findings().getFirst().code())
+                .collect(Collectors.joining()))
+        .isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"db2, false", "db1, true"})
+  void theSchedulerIsAskedAboutAnOmittedResource(
+      String endsOn, boolean isStranded, @TempDir Path scratch) throws Exception {
+    ClusterTree file = file("automatic/witness");
+    ClusterTree other =
+        file.withoutLayer("r0")
+            .with(
+                "layers: { r1: { type: drbd, over: /dev/disk/by-id/virtio-more, nodes: [db1, db2] } }");
+    String simulation =
+        "<result><revised_cluster_status><resource id='cairn-r0'><node name='%s'/></resource></revised_cluster_status></result>"
+            .formatted(endsOn)
+            .replace('\'', '"');
+    Context context =
+        applied("automatic/witness", file, scratch)
+            .withReply(new NodeName("db1"), "pacemaker:simulation", _ -> simulation)
+            .seenWith(other.cluster().orElseThrow());
+
+    assertThat(Planner.findings(context))
+        .filteredOn(finding -> finding.code().equals("HA-30"))
+        .hasSize(isStranded ? 1 : 0);
+    assertThat(PacemakerOperations.strandedOn(new NodeName("db1"), context).isPresent())
+        .isEqualTo(isStranded);
+  }
+
+  @Test
+  void anInterruptedRemovalOfExportsLeavesNoFailureAndIsContinued(@TempDir Path scratch)
+      throws Exception {
+    ClusterTree file = file("automatic/witness");
+    ClusterTree without = file.withoutLayer("home");
+    Step removal = exportRemovals(applied("automatic/witness", file, scratch), without).getFirst();
+
+    String afterwards =
+        new ScratchRoot(Files.createTempDirectory(scratch, "root"))
+            .run(
+                """
+                mkdir -p /etc/systemd/system /usr/local/lib/cairn
+                printf '%%s\\n' Wants=nfs-server.service Wants=smbd.service > /etc/systemd/system/cairn-r0.target
+                for each in nfs-server smbd; do echo 'exit 1' > /usr/local/lib/cairn/export-$each.sh; done
+                { %s
+                } || :
+                %s"""
+                    .formatted(
+                        removal.commands().stream()
+                            .map(Command::toShell)
+                            .collect(Collectors.joining("\n")),
+                        ExportMarker.SCRIPT));
+
+    assertThat(afterwards).isEqualTo("unlisted-export nfs-server.service\n");
+    assertThat(
+            exportRemovals(
+                applied("automatic/witness", without, scratch)
+                    .withReply(removal.node(), NotifyMarker.PROBE, reply -> reply + afterwards),
+                without))
+        .extracting(Step::id)
+        .containsExactly(removal.id());
+  }
+
+  private static List<Step> exportRemovals(AppliedFiles nodes, ClusterTree file) {
+    return AppliedFiles.steps(nodes.seenWith(file.cluster().orElseThrow())).stream()
+        .filter(step -> step.intent().startsWith("End Cairn's exports"))
+        .toList();
+  }
+
+  @Test
+  void destroyKeepsTheGuardOfAnOmittedPostgresql(@TempDir Path scratch) throws Exception {
+    ClusterTree file = file("database/applied");
+    AppliedFiles nodes =
+        applied(
+            "database/applied",
+            file.with("layers: { old: { type: service, over: data, unit: postgresql@15-old } }"),
+            scratch);
+
+    assertThat(destruction(nodes.seenWith(file.cluster().orElseThrow())))
+        .doesNotContain("postgresql@.service.d");
+    assertThat(
+            destruction(
+                applied("database/applied", file, scratch).seenWith(file.cluster().orElseThrow())))
+        .contains("postgresql@.service.d");
+  }
+
+  private static String destruction(Context seen) {
+    Set<LayerName> service = Set.of(new LayerName("db"));
+    Context context = new Context(seen.cluster(), seen.observed(), seen.engines(), service);
+    return ((Destroy.Feasibility.Possible) Destroy.plan(context, service, service))
+        .plan()
+        .steps()
+        .toString();
+  }
+
+  @Test
+  void theSnapshotOfAnOmittedNeighborIsNotDeleted(@TempDir Path scratch) throws Exception {
+    ClusterTree file = file("vps/with-snapshots");
+    Context context =
+        applied(
+                "vps/with-snapshots",
+                file.with("layers: { app: { type: service, over: shopdata, unit: app.service } }"),
+                scratch)
+            .seenWith(file.cluster().orElseThrow());
+
+    assertThat(
+            new Snapshots(context)
+                .delete(context.cluster().layer(new LayerName("shop")), new SnapshotName("good")))
+        .isInstanceOfSatisfying(
+            Refusal.class,
+            refused -> assertThat(refused.why()).contains("shares its snapshots with app.service"));
   }
 
   @Test

@@ -1,11 +1,15 @@
 package io.cairn.engine.export;
 
 import io.cairn.engine.Context;
+import io.cairn.engine.ExportMarker;
+import io.cairn.engine.fact.NodeFacts;
+import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
@@ -13,10 +17,12 @@ import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The servers whose last export has left the cluster file. Until the next apply, the target of
- * their DRBD resource still names them. They hold no data, and their clients must lose access.
+ * their DRBD resource still names them; after an interrupted one, {@link ExportMarker} does. They
+ * hold no data, and their clients must lose access.
  */
 final class ObsoleteServers {
   private static final Pattern WANTED =
@@ -32,31 +38,59 @@ final class ObsoleteServers {
   static List<Step> steps(NodeName node, Context context) {
     Cluster cluster = context.cluster();
     List<Layer> layers = cluster.bottomUpOn(node);
-    return layers.stream()
-        .filter(Layer.Drbd.class::isInstance)
-        .map(resource -> Units.path(Units.target(resource.name())))
+    List<String> targets =
+        layers.stream()
+            .filter(Layer.Drbd.class::isInstance)
+            .map(resource -> Units.target(resource.name()))
+            .toList();
+    return context.facts(node).stream()
         .flatMap(
-            target -> context.facts(node).flatMap(facts -> facts.file(target).found()).stream())
-        .flatMap(text -> WANTED.matcher(text).results())
-        .map(found -> found.group(1))
-        .distinct()
-        .filter(
-            unit ->
-                layers.stream()
-                    .noneMatch(layer -> Units.active(layer, cluster).equals(Optional.of(unit))))
-        .map(unit -> remove(unit, node))
+            facts ->
+                Stream.concat(
+                        targets.stream().flatMap(target -> servers(target, facts)),
+                        ExportMarker.unlisted(facts))
+                    .distinct()
+                    .filter(
+                        unit ->
+                            layers.stream()
+                                .noneMatch(
+                                    layer ->
+                                        Units.active(layer, cluster).equals(Optional.of(unit))))
+                    .map(unit -> remove(unit, starting(unit, targets, facts), node)))
         .toList();
   }
 
+  private static List<String> starting(String unit, List<String> targets, NodeFacts facts) {
+    return targets.stream()
+        .filter(target -> servers(target, facts).anyMatch(unit::equals))
+        .toList();
+  }
+
+  private static Stream<String> servers(String target, NodeFacts facts) {
+    return facts.file(Units.path(target)).found().stream()
+        .flatMap(text -> WANTED.matcher(text).results())
+        .map(found -> found.group(1));
+  }
+
   /**
-   * The unit may have been that of a service layer: then there is no script, and nothing changes.
+   * The server leaves its targets first, or Pacemaker would count it as a failure. The unit may
+   * have been that of a service layer: then there is no script, and nothing changes.
    */
-  private static Step remove(String unit, NodeName node) {
+  private static Step remove(String unit, List<String> targets, NodeName node) {
+    String script = ExportServer.script(unit);
     return Step.node("exports", "remove-" + unit, node)
         .says("End Cairn's exports by " + unit, "the cluster file no longer declares any")
         .mark(PlanSymbol.CHANGE)
         .effect(Effect.DISRUPTIVE)
-        .runs(ExportFiles.removal(ExportServer.script(unit)))
+        .runs(
+            targets.stream()
+                .map(
+                    target ->
+                        Command.script(
+                            "if [ -e %s ]; then\n%s\nfi"
+                                .formatted(script, UnitCommands.unlist(unit, target))))
+                .toList())
+        .runs(ExportFiles.removal(script))
         .provides(removed(node))
         .build();
   }

@@ -9,6 +9,7 @@ import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
 import io.cairn.shell.Script;
+import io.cairn.shell.Shell;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,16 +57,25 @@ record FileSystemDamage(Layer.FileSystem layer, NodeName node) {
             "file-system-damaged", "the file system " + layer.name() + " has errors on " + node),
         new Alerting.Notice(
             "file-system-recovered", node + " no longer sees errors in " + layer.name()),
-        Script.resource(FileSystemDamage.class, "damage-alert.sh")
-            .withoutFinalNewline()
-            .with("mountPoint", layer.mount())
-            .withShell("printSource", FileSystemGrowth.source(layer))
-            .withShell("functions", FUNCTIONS)
-            .withShell("hasShutDown", hasShutDown())
-            .withShell("isXfs", layer.format() == FileSystemFormat.XFS)
-            .withShell("isWritable", isDeclaredWritable())
-            .text(),
+        condition(
+            Shell.quote(layer.mount()),
+            hasShutDown(),
+            String.valueOf(layer.format() == FileSystemFormat.XFS),
+            String.valueOf(isDeclaredWritable())),
         Duration.ZERO);
+  }
+
+  /** Prints a sentence while the file system at that shell word is damaged; the rest are tests. */
+  static String condition(String mountPoint, String hasShutDown, String isXfs, String isWritable) {
+    return Script.resource(FileSystemDamage.class, "damage-alert.sh")
+        .withoutFinalNewline()
+        .withShell("mountPoint", mountPoint)
+        .withShell("printSource", FileSystemGrowth.source(mountPoint))
+        .withShell("functions", FUNCTIONS)
+        .withShell("hasShutDown", hasShutDown)
+        .withShell("isXfs", isXfs)
+        .withShell("isWritable", isWritable)
+        .text();
   }
 
   /** The worst comes first; an error means that writes fail. */

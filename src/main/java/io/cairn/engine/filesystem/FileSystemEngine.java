@@ -7,6 +7,7 @@ import io.cairn.engine.BlockConsumer;
 import io.cairn.engine.Context;
 import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerState;
+import io.cairn.engine.OmittedUnitReport;
 import io.cairn.engine.Quiescable;
 import io.cairn.engine.QuiesceHooks;
 import io.cairn.engine.Requirements;
@@ -27,7 +28,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The engine for file systems and their mounts: Btrfs, ext4, GFS2, XFS. */
-public final class FileSystemEngine implements Activatable, Alerting, BlockConsumer, Quiescable {
+public final class FileSystemEngine
+    implements Activatable, Alerting, BlockConsumer, OmittedUnitReport.Source, Quiescable {
   @Override
   public String name() {
     return "filesystem";
@@ -61,6 +63,11 @@ public final class FileSystemEngine implements Activatable, Alerting, BlockConsu
   @Override
   public List<Probe> probes(Cluster cluster, NodeName node) {
     return FileSystemProbes.of(cluster, node);
+  }
+
+  @Override
+  public String omittedUnitCheck() {
+    return OmittedMount.CHECK;
   }
 
   @Override

@@ -35,8 +35,13 @@ record FileSystemGrowth(
 
   /** A command that prints the device mounted at the layer's mount point, if any. */
   static String source(Layer.FileSystem layer) {
+    return source(Shell.quote(layer.mount()));
+  }
+
+  /** The same for the mount point in that shell word. */
+  static String source(String mountPoint) {
     return "findmnt --noheadings --nofsroot --first-only --output SOURCE --mountpoint "
-        + Shell.quote(layer.mount());
+        + mountPoint;
   }
 
   /**

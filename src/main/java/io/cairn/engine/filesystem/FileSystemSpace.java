@@ -9,6 +9,7 @@ import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Script;
+import io.cairn.shell.Shell;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -66,14 +67,19 @@ record FileSystemSpace(Layer.FileSystem layer, NodeName node) {
                 "file-system-full", "the file system " + layer.name() + " is full on " + node),
             new Alerting.Notice(
                 "file-system-freed", layer.name() + " is no longer full on " + node),
-            Script.resource(FileSystemSpace.class, "full-alert.sh")
-                .withoutFinalNewline()
-                .with("mountPoint", layer.mount())
-                .withShell("printSource", FileSystemGrowth.source(layer))
-                .withShell("bytes", FULL_BYTES)
-                .withShell("percent", FULL_PERCENT)
-                .text(),
+            condition(Shell.quote(layer.mount())),
             Duration.ofSeconds(30)));
+  }
+
+  /** Prints a sentence while the file system at that shell word is full. */
+  static String condition(String mountPoint) {
+    return Script.resource(FileSystemSpace.class, "full-alert.sh")
+        .withoutFinalNewline()
+        .withShell("mountPoint", mountPoint)
+        .withShell("printSource", FileSystemGrowth.source(mountPoint))
+        .withShell("bytes", FULL_BYTES)
+        .withShell("percent", FULL_PERCENT)
+        .text();
   }
 
   private boolean isWritable() {

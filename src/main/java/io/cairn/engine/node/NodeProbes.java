@@ -1,5 +1,7 @@
 package io.cairn.engine.node;
 
+import io.cairn.engine.Engines;
+import io.cairn.engine.ExportMarker;
 import io.cairn.engine.NotifyMarker;
 import io.cairn.engine.ReleaseMarker;
 import io.cairn.engine.Smart;
@@ -46,7 +48,8 @@ final class NodeProbes {
                 TunnelMarker.SCRIPT,
                 ReleaseMarker.SCRIPT,
                 TimerMarker.SCRIPT,
-                OmittedLayerHealth.probe(node, cluster),
+                ExportMarker.SCRIPT,
+                OmittedLayerHealth.probe(node, cluster, new Engines(needs.engines())),
                 Smart.SCRIPT,
                 candidates(packages))));
     probes.add(new Probe(TIME, TIME_SCRIPT, TimeFacts.UNITS));

@@ -4,9 +4,12 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
+import io.cairn.engine.Engines;
 import io.cairn.engine.Health;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.OmittedLayers;
+import io.cairn.engine.OmittedUnitReport;
+import io.cairn.engine.OmittedUnitReport.Fault;
 import io.cairn.engine.fact.InstalledUnit;
 import io.cairn.engine.systemd.MemberUnits;
 import io.cairn.engine.systemd.Units;
@@ -19,7 +22,7 @@ import java.util.stream.Collectors;
 
 /** What {@code status} can tell about a node's {@link OmittedLayers} without their declaration. */
 record OmittedLayerHealth(NodeName node, Context context) {
-  static String probe(NodeName node, Cluster cluster) {
+  static String probe(NodeName node, Cluster cluster, Engines engines) {
     return Script.resource(OmittedLayerHealth.class, "omitted-probe.sh")
         .with(
             "declared",
@@ -30,39 +33,64 @@ record OmittedLayerHealth(NodeName node, Context context) {
             "judge",
             Script.resource(OmittedLayerHealth.class, "omitted-unit-probe.sh")
                 .withShell("works", MemberUnits.work("\"$wanted\""))
+                .withShell(
+                    "checks",
+                    engines
+                        .implementing(OmittedUnitReport.Source.class)
+                        .map(engine -> "(\n" + engine.omittedUnitCheck() + "\n)")
+                        .collect(Collectors.joining("\n")))
                 .text())
         .text();
   }
 
-  /** Empty unless an omitted layer has a fault. */
+  /** Empty if each omitted layer has been checked, and has no fault. */
   Optional<NodeState> state() {
-    return OmittedLayers.on(node, context).units().stream()
-        .flatMap(unit -> fault(unit).map(fault -> unit.words() + " " + fault).stream())
+    List<InstalledUnit> units = OmittedLayers.on(node, context).units();
+    OmittedUnitReport report = OmittedUnitReport.on(node, context);
+    return units.stream()
+        .flatMap(unit -> fault(unit, report).map(fault -> unit.words() + " " + fault).stream())
         .reduce((one, other) -> one + "; " + other)
-        .map(
-            seen ->
-                new NodeState(
-                    node,
-                    "omitted layers",
-                    Health.DEGRADED,
-                    seen,
-                    List.of(
-                        Finding.warning(Code.NODE_OMITTED_LAYER_DOWN)
-                            .at(Location.of(node))
-                            .saw(seen, "")
-                            .because(
-                                "The layer has not been destroyed, so clients may still depend on it.",
-                                OmittedLayers.CORRECTION))));
+        .map(seen -> state(Health.DEGRADED, failed(seen)))
+        .or(
+            () ->
+                report.isIncomplete() && !units.isEmpty()
+                    ? Optional.of(state(Health.OK, unchecked()))
+                    : Optional.empty());
   }
 
-  private Optional<String> fault(InstalledUnit unit) {
-    if (OmittedLayers.reports(node, "down", unit, context)) {
+  private NodeState state(Health health, Finding finding) {
+    return new NodeState(node, "omitted layers", health, finding.seen(), List.of(finding));
+  }
+
+  private Finding failed(String seen) {
+    return Finding.warning(Code.NODE_OMITTED_LAYER_DOWN)
+        .at(Location.of(node))
+        .saw(seen, "")
+        .because(
+            "The layer has not been destroyed, so clients may still depend on it.",
+            OmittedLayers.CORRECTION);
+  }
+
+  private Finding unchecked() {
+    return Finding.note(Code.NODE_OMITTED_LAYERS_UNCHECKED)
+        .at(Location.of(node))
+        .saw("the check did not finish", "")
+        .because(
+            "The node is slow, or a file system hangs. An omitted layer may have failed unnoticed.",
+            OmittedLayers.CORRECTION);
+  }
+
+  private Optional<String> fault(InstalledUnit unit, OmittedUnitReport report) {
+    if (report.has(Fault.DOWN, unit)) {
       return Optional.of("does not run");
     }
-    if (OmittedLayers.reports(node, "unsynced", unit, context)) {
+    if (report.has(Fault.UNSYNCED, unit)) {
       return Optional.of("has no replica in sync");
     }
-    return Optional.of("is active on no node").filter(_ -> isInactiveEverywhere(unit));
+    return report
+        .detail(Fault.DAMAGED, unit)
+        .map(sentence -> "has a fault: " + sentence)
+        .or(() -> Optional.of("is active on no node").filter(_ -> isInactiveEverywhere(unit)));
   }
 
   /** A peer that does not answer, or that the file omits too, may have the resource. */
@@ -73,6 +101,6 @@ record OmittedLayerHealth(NodeName node, Context context) {
             .toList();
     return holders.size() > 1
         && holders.stream()
-            .allMatch(each -> OmittedLayers.reports(each, "inactive", unit, context));
+            .allMatch(each -> OmittedUnitReport.on(each, context).has(Fault.INACTIVE, unit));
   }
 }

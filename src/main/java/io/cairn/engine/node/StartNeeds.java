@@ -180,7 +180,7 @@ record StartNeeds(Layer.Drbd resource, NodeName node, Cluster cluster) {
             "After a failover to " + node + ", a layer would not start.",
             "Repair that on "
                 + node
-                + ", for example with 'systemctl unmask UNIT' or 'apt reinstall PACKAGE'. To restore Cairn's own files, declare any omitted layer again, and run:\n  cairn apply");
+                + ": correct the setting, or run 'systemctl unmask UNIT' or 'apt reinstall PACKAGE'. To restore Cairn's own files, for the layers in the cluster file:\n  cairn apply");
   }
 
   private Finding doubt(String seen) {

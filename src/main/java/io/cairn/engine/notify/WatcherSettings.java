@@ -40,10 +40,6 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
    */
   private static final long WORKLOAD_SECONDS = 120;
 
-  ManagedFile file() {
-    return file(checks());
-  }
-
   ManagedFile file(List<String> checks) {
     return ManagedFile.whole(
             PATH,

@@ -4,6 +4,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
 import io.cairn.engine.DiskState;
 import io.cairn.engine.NodeState;
+import io.cairn.engine.fact.InstalledUnit;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.PlanSymbol;
@@ -122,6 +123,13 @@ public final class PacemakerOperations {
     return seen(to, context)
         .filter(PacemakerFacts::decides)
         .flatMap(seen -> new PlacementRules(context, resource, seen).moveObstacle());
+  }
+
+  /** An omitted resource that Pacemaker would stop if the node went into standby. */
+  public static Optional<InstalledUnit> strandedOn(NodeName node, Context context) {
+    return Members.of(context.cluster())
+        .flatMap(
+            members -> new OmittedResourceRules(context, members).strandedOn(node).findFirst());
   }
 
   /** Whether that node runs Pacemaker with scripts of another version, which 'apply' updates. */

@@ -101,6 +101,7 @@ record PacemakerRules(Context context, Members members) {
             .ifPresent(findings::add);
       }
     }
+    new OmittedResourceRules(context, members).noFailover(seen).forEach(findings::add);
     return findings;
   }
 

@@ -43,9 +43,14 @@ record SimulatedFailure(NodeName node, Optional<CibElement> result) {
 
   /** True unless the simulation ends with the resource on another node. */
   boolean strands(Layer.Drbd resource) {
+    return strands(Cib.id(resource));
+  }
+
+  /** The same for a primitive of the CIB. */
+  boolean strands(String id) {
     return all("revised_cluster_status")
         .flatMap(status -> status.all("resource").stream())
-        .filter(each -> each.attribute("id").equals(Cib.id(resource)))
+        .filter(each -> each.attribute("id").equals(id))
         .flatMap(each -> each.all("node").stream())
         .allMatch(host -> host.attribute("name").equals(node.text()));
   }

@@ -1,6 +1,7 @@
 package io.cairn.engine.systemd;
 
 import io.cairn.engine.step.Command;
+import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,18 @@ public final class UnitCommands {
           systemctl daemon-reload
         fi"""
             .formatted(Shell.join(List.of(units))));
+  }
+
+  /** Shell that removes a unit from the file of a target; {@link #renew} must follow. */
+  public static String unlist(String unit, String target) {
+    return Script.of(
+            """
+            grep -v -x -F @line@ @target@ > @target@.cairn-new
+            sync @target@.cairn-new
+            mv @target@.cairn-new @target@""")
+        .with("line", "Wants=" + unit)
+        .with("target", Units.path(target))
+        .text();
   }
 
   /**

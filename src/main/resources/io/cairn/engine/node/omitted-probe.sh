@@ -13,4 +13,4 @@ for file in /etc/systemd/system/cairn-*.service /etc/systemd/system/*.mount /etc
   case $header in '# Managed by Cairn'*) omitted="$omitted $wanted" ;; esac
 done
 # shellcheck disable=SC2086 # unit names have no spaces
-[ -z "$omitted" ] || [ ! -d /run/systemd/system ] || timeout 10 sh -c @judge@ sh $omitted
+[ -z "$omitted" ] || [ ! -d /run/systemd/system ] || timeout 10 sh -c @judge@ sh $omitted || echo undeclared-unchecked

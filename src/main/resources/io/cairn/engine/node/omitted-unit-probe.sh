@@ -1,4 +1,4 @@
-## A part of omitted-probe.sh: prints "undeclared-FAULT UNIT" for each argument that has a fault.
+## A part of omitted-probe.sh: prints "undeclared-FAULT UNIT [SENTENCE]" for each argument that has a fault.
 ## A unit that is stopped or paused, or that yields to another resource, need not run.
 cd /etc/systemd/system || exit 0
 judge_replica() { # RESOURCE
@@ -18,10 +18,18 @@ should_run() { # UNIT
     systemctl --quiet is-enabled -- "$1"
   fi
 }
+damage() {
+  :
+  @checks@
+}
 for wanted; do
   for state in "$wanted.d"/cairn-state-*.conf; do [ ! -e "$state" ] || continue 2; done
   case $wanted in
     cairn-primary-*) resource=${wanted#cairn-primary-}; judge_replica "${resource%.service}" ;;
     *) ! should_run "$wanted" || { systemctl --quiet is-active -- "$wanted" && @works@; } || printf 'undeclared-down %s\n' "$wanted" ;;
   esac
+done
+## Last, because a file system can hang.
+for wanted; do
+  damage 2> /dev/null | while IFS= read -r sentence; do printf 'undeclared-damaged %s %s\n' "$wanted" "$sentence"; done
 done

@@ -46,7 +46,7 @@ record WatchedNode(Path directory, String file, String name) {
         .run(
             String.join(
                 "\n",
-                Command.put(settings.file()).toShell(),
+                Command.put(settings.file(settings.checks())).toShell(),
                 Command.put(Watcher.script()).toShell(),
                 Files.readString(Path.of("src/test/resources/notify/node.sh")),
                 scenario,

@@ -9,7 +9,6 @@ import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
-import io.cairn.shell.Script;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -56,17 +55,7 @@ public final class TargetRemoval {
     return Step.layer(layer.name(), "unlist", node)
         .says("Remove " + unit + " from " + target, "the layer is to be destroyed")
         .mark(PlanSymbol.DESTROY)
-        .runs(
-            Command.script(
-                Script.of(
-                        """
-                        grep -v -x -F @line@ @target@ > @target@.cairn-new
-                        sync @target@.cairn-new
-                        mv @target@.cairn-new @target@""")
-                    .with("line", "Wants=" + unit)
-                    .with("target", Units.path(target))
-                    .text()),
-            UnitCommands.renew(target))
+        .runs(Command.script(UnitCommands.unlist(unit, target)), UnitCommands.renew(target))
         .build();
   }
 }
