@@ -19,12 +19,13 @@ final class VolumePages {
               "Shows the free space, in extents of 4 MiB.",
               "With `existing: true`, as in `vg0: { type: vg, existing: true }`, uses a volume group that is already there, such as the system's."
                   + " Cairn creates, activates, grows and destroys only its own logical volumes in it; the others count as used space."
-                  + " It never tags, extends, repairs, deactivates or removes the group, and leaves its autoactivation as it is."
+                  + " It never tags, repairs, deactivates or removes the group, and leaves its autoactivation as it is."
+                  + " It extends the group only with an array in `over` that it creates."
                   + " It still sets the node's LVM device filter, and rebuilds the initramfs if the root file system is on LVM."),
           List.of(
               "A device that is not blank: it has a signature, a mount or a holder.",
               "Several DRBD resources, or one mixed with other devices: they would not fail over together.",
-              "With `existing`: a group that is missing, has extents of another size than 4 MiB, or is over DRBD or a layer that Cairn creates.",
+              "With `existing`: a group that is missing, has extents of another size than 4 MiB, or is over DRBD or a layer that Cairn creates, except an array of disks or partitions.",
               "A name that exists in /dev, because volumes appear as /dev/GROUP/VOLUME."),
           """
           hdd: { type: raid1, over: [/dev/disk/by-id/virtio-hdd1, /dev/disk/by-id/virtio-hdd2] }

@@ -33,7 +33,9 @@ final class ExistingChecks {
   }
 
   private void existing(Value.Fields layer) {
-    Draft.over(layer).forEach(this::device);
+    Draft.over(layer).stream()
+        .filter(over -> Draft.type(layer).offers() != ProvidedKind.GROUP || !isNewArray(over))
+        .forEach(this::device);
     layer.byKey().keySet().stream()
         .filter(key -> !IDENTIFYING.contains(key))
         .forEach(key -> unwanted(layer, key, "with", "Cairn never changes an existing object."));
@@ -103,6 +105,23 @@ final class ExistingChecks {
             .correct("leave '" + key + "' out"));
   }
 
+  /** An array that Cairn creates, and that an initramfs can assemble. */
+  private boolean isNewArray(Value.Word over) {
+    Value.Fields array = draft.layers().get(over.text());
+    return array != null
+        && Draft.type(array).offers() == ProvidedKind.ARRAY
+        && Draft.over(array).stream().allMatch(this::isDiskOrPartition);
+  }
+
+  private boolean isDiskOrPartition(Value.Word member) {
+    Value.Fields lower = draft.layers().get(member.text());
+    return lower == null
+        ? !member.text().startsWith("/dev/drbd")
+        : Draft.type(lower).offers() == ProvidedKind.PARTITION
+            && Draft.over(lower).stream()
+                .noneMatch(disk -> draft.layers().containsKey(disk.text()));
+  }
+
   private void device(Value.Word over) {
     Value.Fields lower = draft.layers().get(over.text());
     boolean isLocal =
@@ -115,7 +134,7 @@ final class ExistingChecks {
               .at(ProblemCode.EXISTING_OVER_LAYER, over.at())
               .saw(
                   "'" + over.text() + "'",
-                  "a local disk, or an existing partition, array or volume group")
+                  "a local disk, an existing partition, array or volume group, or below a volume group a new array of disks or partitions")
               .because(
                   "Cairn never deactivates or removes an existing object. So that object cannot fail"
                       + " over with a DRBD resource, or be destroyed with a layer below it."));

@@ -74,7 +74,11 @@ final class LvmProbes {
       probes.add(LvmPaths.started(group.name()).probe());
       probes.add(new PoolCreationMarker(group.name()).probe());
       cluster.allBelow(group, node).stream()
-          .filter(backing -> !group.isExisting() && BlankDevice.isToBeProven(backing, cluster))
+          .filter(
+              backing ->
+                  !group.isExisting()
+                      || new VgLayers(group, cluster).addedArrays(node).contains(backing))
+          .filter(backing -> BlankDevice.isToBeProven(backing, cluster))
           .forEach(backing -> probes.add(BlankDevice.probe(Probe.path(backing, node, cluster))));
       Units.active(group, cluster)
           .ifPresent(

@@ -11,6 +11,7 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
+import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +20,14 @@ import java.util.stream.Stream;
 
 /** The removal of an array and its data; only when it, or a layer below it, was named. */
 final class RaidRemoval {
+  /** An array that is not assembled does not show which group it belongs to. */
+  private static final Guard NO_GROUP_LACKS_A_DEVICE =
+      Guard.that(
+          "no volume group lacks a physical volume",
+          """
+          set -- $(vgs --noheadings --options vg_name --select 'vg_missing_pv_count>0' 2> /dev/null)
+          [ $# = 0 ] || { echo "$1 lacks one, which may be this array; assemble the array, or run 'vgreduce --removemissing $1'"; exit 1; }""");
+
   private final RaidView view;
   private final Context context;
   private final RaidGuards guards;
@@ -99,11 +108,25 @@ final class RaidRemoval {
         .guard(guards.isThatOne(uuid))
         .guard(BlankDevice.isUnused(view.device()))
         .guard(Guard.isClosed(view.device()))
+        .guard(isInNoLargerGroup())
         .runs(commands.stop(), Command.SETTLE)
         .check(guards.isAbsent())
         .needs(above())
         .provides(stopped())
         .build();
+  }
+
+  /**
+   * The file need not say so, and the array is closed while no active volume uses it. But LVM does
+   * not activate a group that lacks a device, and the server may boot from that group.
+   */
+  private Guard isInNoLargerGroup() {
+    return Guard.that(
+        view.device() + " is not one of several physical volumes of a volume group",
+        """
+        set -- $(pvs --noheadings --options pv_count,vg_name -- %s 2> /dev/null)
+        [ "${1:-0}" -le 1 ] || { echo "the array belongs to $2; remove it from that group with vgreduce"; exit 1; }"""
+            .formatted(Shell.quote(view.device().text())));
   }
 
   // the signature in the data area is already wiped, but the remains at the start would block the
@@ -118,6 +141,9 @@ final class RaidRemoval {
             .mark(PlanSymbol.DESTROY)
             .effect(Effect.DESTRUCTIVE)
             .guard(guards.isAbsent());
+    if (view.array().isEmpty()) {
+      step.guard(NO_GROUP_LACKS_A_DEVICE);
+    }
     List<Command> run = new ArrayList<>();
     run.add(wiping.begin());
     for (RaidView.Member member : wiping.members()) {

@@ -9,6 +9,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.Health;
 import io.cairn.engine.Stack;
 import io.cairn.engine.lvm.state.LvmFacts;
+import io.cairn.engine.raid.RaidEngine;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -163,6 +164,47 @@ class ExistingVgTest {
             LvmFacts.LVS_PROBE,
             Recorded.reply("lvs-2.03.16-deep-stack").out().replace(key, key + status));
     return new ExistingVolumes().states(stack.context()).getFirst().health();
+  }
+
+  private static Stack withArray() {
+    Stack stack =
+        node("""
+                ssd: { type: raid1, over: [/dev/disk/by-id/virtio-c, /dev/disk/by-id/virtio-d], nodes: [n1] }
+                VG1: { type: vg, existing: true, over: ssd }
+                fast: { type: lv, over: VG1, on: ssd, size: 3G }
+                """
+                + PLAIN)
+            .with(new RaidEngine());
+    stack
+        .node("n1")
+        .disk("/dev/vdx", "4G")
+        .link("/dev/disk/by-id/virtio-c", "/dev/vdx")
+        .disk("/dev/vdy", "4G")
+        .link("/dev/disk/by-id/virtio-d", "/dev/vdy");
+    return stack;
+  }
+
+  @Test
+  void addsItsOwnArrayAndCountsItsSpace() {
+    Stack stack = withArray();
+
+    assertThat(codes(stack)).isEmpty();
+    assertThat(Stack.ids(ofLayers(stack)))
+        .containsExactly("VG1/prepare@n1", "VG1/extend@n1", "fast/create@n1");
+  }
+
+  @Test
+  void aSystemOnLvmGetsTheArrayIntoItsInitramfsFirst() {
+    Stack stack = withArray();
+    stack
+        .node("n1")
+        .volume("/dev/mapper/VG1-root", "1G", "/dev/vdb")
+        .mount("/", "/dev/mapper/VG1-root", "ext4", "rw");
+    List<Step> steps = ofLayers(stack);
+
+    assertThat(Stack.ids(steps)).containsSubsequence("VG1/initramfs@n1", "VG1/extend@n1");
+    assertThat(steps.get(2).needs()).containsAll(steps.get(1).provides());
+    assertThat(Stack.text(steps)).contains("lsinitramfs", "start at boot only with that array");
   }
 
   @Test

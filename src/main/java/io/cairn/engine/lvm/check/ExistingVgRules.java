@@ -27,7 +27,9 @@ record ExistingVgRules(VgLayers layers, NodeName node, Context context, LvmFacts
     members.stream().filter(this::isOnDrbd).forEach(pv -> findings.add(replicated(pv)));
     // a device that matches none may be the missing one, which has its own finding
     if (members.stream().noneMatch(pv -> pv.presence() == Pv.Presence.MISSING)) {
-      context.devicesBelow(layers.group(), node).stream()
+      context.cluster().allBelow(layers.group(), node).stream()
+          .filter(backing -> !layers.addedArrays(node).contains(backing))
+          .map(backing -> context.device(backing, node))
           .filter(path -> members.stream().noneMatch(pv -> VgCapacity.isAt(pv, path, facts.node())))
           .forEach(path -> findings.add(noMember(path, members)));
     }
@@ -70,7 +72,7 @@ record ExistingVgRules(VgLayers layers, NodeName node, Context context, LvmFacts
         .at(Location.on(node, layers.name()))
         .saw(members.stream().map(Pv::path).collect(Collectors.joining(", ")), device.text())
         .because(
-            "Cairn does not extend a volume group that has 'existing: true'.",
+            "To a volume group that has 'existing: true', Cairn adds only an array that it creates.",
             "Declare the current physical volumes, or leave 'over' out.");
   }
 }

@@ -62,6 +62,12 @@ public record VgRules(VgLayers layers, NodeName node, Context context, LvmFacts 
     if (layers.isExisting()) {
       findings.addAll(new ExistingVgRules(layers, node, context, facts).findings());
       group.flatMap(this::extents).ifPresent(findings::add);
+      VgExtension.of(layers, node, context, facts)
+          .ifPresent(
+              more -> {
+                findings.addAll(extension(more));
+                sectors().ifPresent(findings::add);
+              });
     } else if (group.isPresent()) {
       foreign(group.get()).ifPresent(findings::add);
       findings.addAll(

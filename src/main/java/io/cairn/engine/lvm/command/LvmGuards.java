@@ -233,6 +233,33 @@ public record LvmGuards(LayerName group, String tag, List<String> foreign, boole
                 .formatted(Shell.join(devices.stream().map(DevicePath::text).toList())));
   }
 
+  /** The group may have further devices. */
+  public Guard hasAmongItsDevices(List<DevicePath> devices) {
+    return Guard.that(
+        group
+            + " includes "
+            + devices.stream().map(DevicePath::text).collect(Collectors.joining(", ")),
+        devices.stream()
+            .map(
+                device ->
+                    ask("pvs", "vg_name", device.text())
+                        + "set -- $said\n[ \"${1-}\" = %s ] || { echo \"volume group: ${1:-none}\"; exit 1; }"
+                            .formatted(Shell.quote(group.text())))
+            .collect(Collectors.joining("\n")));
+  }
+
+  /** The device is a physical volume of the group without allocated extents. */
+  public Guard isEmptyMember(DevicePath device) {
+    return Guard.that(
+        "no logical volume of " + group + " has extents on " + device,
+        ask("pvs", "vg_name,pv_pe_alloc_count", device.text())
+            + """
+            set -- $said
+            [ "${1-}" = %s ] || { echo "the device is not in that volume group"; exit 1; }
+            [ "$2" = 0 ] || { echo "$2 extents are in use; 'pvs --segments --options +lv_name' lists them, and pvmove moves them"; exit 1; }"""
+                .formatted(Shell.quote(group.text())));
+  }
+
   public Guard hasNo(String volume) {
     return Guard.that(
         "logical volume " + group + "/" + volume + " does not exist",

@@ -221,6 +221,15 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
     } else if (isLeft(node, facts)) {
       steps.add(unlabel(node, facts));
     }
+    new AddedArrays(layers, node, context, facts)
+        .reduce()
+        .map(
+            step ->
+                step.needs(aboveGone(node))
+                    .needs(VgRepair.repaired(layers.name(), node))
+                    .provides(removed(layer, node), Condition.gone(layer.name(), node))
+                    .build())
+        .ifPresent(steps::add);
     List<String> files =
         VgPlanner.files(layers, node, context).stream()
             .map(ManagedFile::path)

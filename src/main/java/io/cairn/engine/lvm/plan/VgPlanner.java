@@ -101,6 +101,14 @@ public final class VgPlanner {
     if (!layers.isExisting()) {
       steps.addAll(changesOfGroup(vgRepair));
     }
+    VgExtension.of(layers, node, context, facts)
+        .ifPresent(
+            more -> {
+              new AddedArrays(layers, node, context, facts)
+                  .makeBootable(more)
+                  .ifPresent(steps::add);
+              steps.add(extend(more));
+            });
     if (layers.isReplicated() && !facts.isRunning(Units.group(layers.name()))) {
       steps.add(start(layers, node, context));
     } else if (group.isPresent() && !inactive().isEmpty()) {
@@ -119,7 +127,6 @@ public final class VgPlanner {
       steps.add(create());
     }
     new Autoactivation(layers, node, context, facts).end().ifPresent(steps::add);
-    VgExtension.of(layers, node, context, facts).ifPresent(more -> steps.add(extend(more)));
     return steps;
   }
 
@@ -259,7 +266,8 @@ public final class VgPlanner {
         Step.layer(layers.name(), "extend", node)
             .says(
                 "Extend volume group " + layers.name() + " with " + list(added),
-                "declared in the file, but not in the volume group yet")
+                "declared in the file, but not in the volume group yet"
+                    + (layers.isExisting() ? AddedArrays.CONSEQUENCE : ""))
             .effect(Effect.DESTRUCTIVE)
             .guard(guards.isOurs());
     for (Below.Backing backing : more.backings()) {
@@ -273,7 +281,7 @@ public final class VgPlanner {
     return step.runs(LvmCommands.extendGroup(layers.name(), added))
         .runs(LvmPaths.started(layers.name()).end())
         .check(guards.isOurs())
-        .check(guards.hasDevices(devices))
+        .check(layers.isExisting() ? guards.hasAmongItsDevices(added) : guards.hasDevices(devices))
         .needs(needed())
         .provides(CachePlanner.freed(layers.name(), node))
         .build();

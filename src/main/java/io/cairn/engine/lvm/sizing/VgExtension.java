@@ -3,9 +3,7 @@ package io.cairn.engine.lvm.sizing;
 import io.cairn.engine.Context;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.Pv;
-import io.cairn.engine.lvm.state.Vg;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.graph.Below;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
@@ -26,31 +24,33 @@ public record VgExtension(List<Below.Backing> backings) {
   /** The extension; empty if no device is to be added, or that is unknown. */
   public static Optional<VgExtension> of(
       VgLayers layers, NodeName node, Context context, LvmFacts facts) {
-    Optional<Vg> group =
-        facts
-            .group(layers.name())
-            .filter(g -> g.tags().contains(SnapshotTags.cluster(context.cluster().name())))
-            .filter(g -> g.missing() == 0);
     List<Pv> members = facts.members(layers.name());
+    boolean isWhole = facts.group(layers.name()).filter(vg -> vg.missing() == 0).isPresent();
+    if (!isWhole || members.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Below.Backing> backings =
+        candidates(layers, node, context, facts).stream()
+            .filter(backing -> isNoMember(context.device(backing, node), members, facts))
+            .toList();
+    return backings.isEmpty() ? Optional.empty() : Optional.of(new VgExtension(backings));
+  }
+
+  private static List<Below.Backing> candidates(
+      VgLayers layers, NodeName node, Context context, LvmFacts facts) {
+    if (layers.isExisting()) {
+      return layers.addedArrays(node);
+    }
     boolean isElsewhere =
-        members.stream()
+        facts.members(layers.name()).stream()
             .anyMatch(
                 pv ->
                     context.devicesBelow(layers.group(), node).stream()
                         .noneMatch(device -> VgCapacity.isAt(pv, device, facts.node())));
     // a volume group on a DRBD resource is the same on all nodes, and grows with the resource
-    if (group.isEmpty()
-        || layers.isExisting()
-        || layers.isReplicated()
-        || members.isEmpty()
-        || isElsewhere) {
-      return Optional.empty();
-    }
-    List<Below.Backing> backings =
-        context.cluster().allBelow(layers.group(), node).stream()
-            .filter(backing -> isNoMember(context.device(backing, node), members, facts))
-            .toList();
-    return backings.isEmpty() ? Optional.empty() : Optional.of(new VgExtension(backings));
+    return !layers.isManaged(facts) || layers.isReplicated() || isElsewhere
+        ? List.of()
+        : context.cluster().allBelow(layers.group(), node);
   }
 
   private static boolean isNoMember(DevicePath device, List<Pv> members, LvmFacts facts) {

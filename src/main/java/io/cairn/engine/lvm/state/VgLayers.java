@@ -1,6 +1,7 @@
 package io.cairn.engine.lvm.state;
 
 import io.cairn.engine.snapshot.SnapshotTags;
+import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Mobility;
@@ -82,6 +83,17 @@ public record VgLayers(Layer.VolumeGroup group, Cluster cluster, Optional<NodeNa
   /** Whether the group is the administrator's, so that only the volumes are Cairn's. */
   public boolean isExisting() {
     return group.isExisting();
+  }
+
+  /** The arrays that Cairn creates and adds to an existing group; none for a group of its own. */
+  public List<Below.Backing> addedArrays(NodeName on) {
+    return cluster.allBelow(group, on).stream()
+        .filter(
+            backing ->
+                isExisting()
+                    && backing instanceof Below.OnLayer(var lower)
+                    && cluster.layer(lower) instanceof Layer.Raid)
+        .toList();
   }
 
   /**
