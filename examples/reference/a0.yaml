@@ -1,7 +1,7 @@
 # A0: three servers that boot from a volume group on mirrored hard disks. A volume in that group is cached on mirrored SSDs,
 # and holds a thin pool with containers and a DRBD resource on all three servers. Manual: docs/reference-systems.md
 #
-# The installer has created md0, md1 and VG1; a0-install.sh does that in the lab. Cairn leaves them and the system's volumes unchanged.
+# The installer has created md0 and VG1; a0-install.sh does that in the lab. Cairn adds md1, and leaves the system's volumes unchanged.
 cluster: live
 
 nodes:
@@ -15,7 +15,7 @@ networks:
 
 layers:
   md0:      { type: raid1, existing: true, over: [/dev/disk/by-id/virtio-hdd1, /dev/disk/by-id/virtio-hdd2] }
-  md1:      { type: raid1, existing: true, over: [/dev/disk/by-id/virtio-ssd1, /dev/disk/by-id/virtio-ssd2] }
+  md1:      { type: raid1, over: [/dev/disk/by-id/virtio-ssd1, /dev/disk/by-id/virtio-ssd2] }
   VG1:      { type: vg, existing: true, over: [md0, md1] }
   bootlv:   { type: lv, existing: true, over: VG1 }
   swaplv:   { type: lv, existing: true, over: VG1 }

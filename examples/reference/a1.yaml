@@ -2,7 +2,7 @@
 # snapshots above it one container. Manual: docs/reference-systems.md
 #
 # The design starts with one server and placeholder peers, and forces the resources to primary. Nothing is replicated then, so
-# Cairn needs the real peers. Here Cairn creates md0, md1 and VG1; to use the system's own, declare them as in a0.yaml.
+# Cairn needs the real peers. The installer has created md0 and VG1; a0-install.sh does that in the lab.
 cluster: testcase3
 
 nodes:
@@ -15,13 +15,11 @@ networks:
   lan:  { subnet: 10.1.0.0/24, interface: eth0, bridge: br0 }
 
 layers:
-  sda1:     { type: partition, over: /dev/disk/by-id/virtio-hdd1 }
-  sdb1:     { type: partition, over: /dev/disk/by-id/virtio-hdd2 }
   sdc1:     { type: partition, over: /dev/disk/by-id/virtio-ssd1 }
   sdd1:     { type: partition, over: /dev/disk/by-id/virtio-ssd2 }
-  md0:      { type: raid1, over: [sda1, sdb1] }
+  md0:      { type: raid1, existing: true, over: [/dev/disk/by-id/virtio-hdd1, /dev/disk/by-id/virtio-hdd2] }
   md1:      { type: raid1, over: [sdc1, sdd1] }
-  VG1:      { type: vg, over: [md0, md1] }
+  VG1:      { type: vg, existing: true, over: [md0, md1] }
   cachedlv: { type: lv, over: VG1, on: md0, size: 3G, cache: { on: md1, size: 256M, mode: writethrough } }
   DRBDVG:   { type: vg, over: cachedlv }
   DRBDpool: { type: thinpool, over: DRBDVG, size: 2560M }
