@@ -42,11 +42,7 @@ class NotifyEngineTest {
   void theSettingsOfALabSaySo() {
     Cluster lab = Stack.file(WatchedNode.AUTOMATIC).context().cluster().inLab();
 
-    assertThat(
-            new WatcherSettings(
-                    lab, lab.notifications().orElseThrow(), new NodeName("db2"), AllEngines.build())
-                .file()
-                .text())
+    assertThat(settingsOfDb2(lab))
         .contains("\"$1\" data critical file-system-damaged ")
         .contains(
             """
@@ -90,15 +86,7 @@ class NotifyEngineTest {
         WatchedNode.MANUAL.replace("root@10.1.0.5", "'root@" + peer + "'").replace("10.1.0.6", own);
     Cluster cluster = Stack.file(file).context().cluster();
 
-    assertThat(
-            new WatcherSettings(
-                    cluster,
-                    cluster.notifications().orElseThrow(),
-                    new NodeName("db2"),
-                    AllEngines.build())
-                .file()
-                .text())
-        .contains("r0 manual second db1 10.0.254.1\n");
+    assertThat(settingsOfDb2(cluster)).contains("r0 manual second db1 10.0.254.1\n");
   }
 
   @ParameterizedTest
@@ -114,5 +102,15 @@ class NotifyEngineTest {
     String file = WatchedNode.MANUAL.replace("mail: root", receiver);
 
     assertThat(ClusterFile.parse("test.yaml", file)).isInstanceOf(ParseResult.Rejected.class);
+  }
+
+  private static String settingsOfDb2(Cluster cluster) {
+    WatcherSettings settings =
+        new WatcherSettings(
+            cluster,
+            cluster.notifications().orElseThrow(),
+            new NodeName("db2"),
+            AllEngines.build());
+    return settings.file(settings.checks()).text();
   }
 }
