@@ -25,8 +25,9 @@ final class RaidRemoval {
       Guard.that(
           "no volume group lacks a physical volume",
           """
-          set -- $(vgs --noheadings --options vg_name --select 'vg_missing_pv_count>0' 2> /dev/null)
-          [ $# = 0 ] || { echo "$1 lacks one, which may be this array; assemble the array, or run 'vgreduce --removemissing $1'"; exit 1; }""");
+          %s
+          [ $# = 0 ] || { echo "$1 lacks one, which may be this array; find that device ('pvs' shows its UUID), or assemble the array"; exit 1; }"""
+              .formatted(groups("vgs", "vg_missing_pv_count>0")));
 
   private final RaidView view;
   private final Context context;
@@ -124,9 +125,23 @@ final class RaidRemoval {
     return Guard.that(
         view.device() + " is not one of several physical volumes of a volume group",
         """
-        set -- $(pvs --noheadings --options pv_count,vg_name -- %s 2> /dev/null)
-        [ "${1:-0}" -le 1 ] || { echo "the array belongs to $2; remove it from that group with vgreduce"; exit 1; }"""
-            .formatted(Shell.quote(view.device().text())));
+        numbers=$(stat --dereference --format 'pv_major=%%Hr && pv_minor=%%Lr' -- %s) || exit
+        %s
+        [ $# = 0 ] || { echo "the array belongs to $1; remove it from that group with vgreduce"; exit 1; }"""
+            .formatted(Shell.quote(view.device().text()), groups("pvs", "$numbers && pv_count>1")));
+  }
+
+  /**
+   * Sets {@code $1}, ... to the selected volume groups, or fails if LVM is installed and does not
+   * answer. A selection without a match succeeds, whereas a named device that is no physical volume
+   * fails (lvmreport(7), "Selection").
+   */
+  private static String groups(String report, String selection) {
+    return """
+        groups=
+        ! command -v %1$s > /dev/null || groups=$(LVM_SUPPRESS_FD_WARNINGS=1 %1$s --noheadings --options vg_name --select "%2$s") || exit
+        set -- $groups"""
+        .formatted(report, selection);
   }
 
   // the signature in the data area is already wiped, but the remains at the start would block the

@@ -5,9 +5,10 @@
  * the array is found under {@code /dev/disk/by-id/md-name-node1:hdd}. udev assembles it at boot
  * from the superblocks alone (mdadm(8), Incremental mode; 64-md-raid-assembly.rules). A line in
  * mdadm.conf names it below /dev/md, and exempts it from an {@code AUTO} line that forbids other
- * arrays. The initramfs is not rebuilt: Cairn's arrays hold no system, the link by name does not
- * depend on the initramfs, and a rebuild is a risk of its own. An array that lost a member while
- * the node was off starts half a minute after boot ({@link io.cairn.engine.raid.DegradedStart}).
+ * arrays. The link by name does not depend on the initramfs, and a rebuild is a risk of its own: so
+ * only the LVM engine rebuilds it, for an array that joins the system's volume group. An array that
+ * lost a member while the node was off starts half a minute after boot ({@link
+ * io.cairn.engine.raid.DegradedStart}).
  *
  * <p>Written for mdadm 4.2 (Debian 12) and 4.4 (Debian 13); sources: mdadm(8), md(4),
  * mdadm.conf(5), and the kernel's Documentation/admin-guide/md.rst for sysfs.

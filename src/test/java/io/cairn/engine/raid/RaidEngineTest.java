@@ -9,6 +9,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.NodeState;
+import io.cairn.engine.ScratchRoot;
 import io.cairn.engine.Stack;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
@@ -18,11 +19,14 @@ import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Reply;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Arrays of two disks on n1, from blank disks to their destruction. */
 class RaidEngineTest {
@@ -551,6 +555,33 @@ class RaidEngineTest {
     Stack named = built().destroying("hdd");
     Golden.check(
         "raid/destroy.txt", Stack.text(ENGINE.destroy(named.layer("hdd"), named.context())));
+  }
+
+  /** The real LVM, which fails on a syntax error in lvm.conf. */
+  @Test
+  void destroysNothingWhileLvmDoesNotAnswer(@TempDir Path scratch) {
+    Stack interrupted = halfWiped().destroying("hdd");
+    interrupted.node("n1").file("/var/lib/cairn/raid/hdd.wiping", A + "\n" + B + "\n");
+    ScratchRoot root = new ScratchRoot(scratch);
+    String guard =
+        """
+        mkdir -p /dev/disk/by-id /etc/lvm /run/lock /sys
+        ln -s /dev/null /dev/disk/by-id/md-name-n1:hdd
+        echo '%s' > /etc/lvm/lvm.conf
+        (set +eu; %s) 2> /dev/null""";
+
+    assertThat(
+            Stream.of(built().destroying("hdd"), interrupted)
+                .flatMap(stack -> ENGINE.destroy(stack.layer("hdd"), stack.context()).stream())
+                .flatMap(step -> step.guards().stream())
+                .filter(each -> each.what().contains("volume group"))
+                .map(each -> each.test().toShell()))
+        .hasSize(2)
+        .allSatisfy(
+            test -> {
+              assertThat(root.run(guard.formatted("devices {}", test))).isEmpty();
+              assertThat(root.run(guard.formatted("devices {", test))).startsWith("exit ");
+            });
   }
 
   @Test
