@@ -6,7 +6,6 @@ import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.engine.Context;
 import io.cairn.engine.OmittedLayers;
-import io.cairn.engine.fact.InstalledUnit;
 import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
@@ -53,17 +52,11 @@ public record MaintainNode(Invocation invocation, String name, boolean offline) 
           "%s, so the cluster would lose quorum without %s. Repair that first; nothing was changed."
               .formatted(needed.get(), node));
     }
-    Optional<InstalledUnit> stranded = OmittedLayers.strandedOn(node, context);
-    if (stranded.isPresent()) {
+    Optional<String> stays = PacemakerOperations.whyOmittedResourceStays(node, context);
+    if (stays.isPresent()) {
       throw new UserException(
-          "%s would stay active on %s, because it is not in the cluster file. Nothing was changed.\n%s"
-              .formatted(stranded.get().words(), node, OmittedLayers.CORRECTION));
-    }
-    Optional<InstalledUnit> stopped = PacemakerOperations.strandedOn(node, context);
-    if (stopped.isPresent()) {
-      throw new UserException(
-          "%s would stop, because no node but %s may run it, and it is not in the cluster file. Nothing was changed.\n%s"
-              .formatted(stopped.get().words(), node, OmittedLayers.CORRECTION));
+          "%s. That resource is not in the cluster file. Nothing was changed.\n%s"
+              .formatted(stays.get(), OmittedLayers.CORRECTION));
     }
     session.expect(() -> evacuationPlans(session, context, node, mode));
     for (Layer.Drbd resource : Recovery.inUse(context, node)) {

@@ -13,7 +13,6 @@ import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
-import io.cairn.graph.policy.Failover;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -111,13 +110,11 @@ public record OmittedLayers(List<InstalledUnit> units) {
         .filter(unit -> !on(standby, context).hasUnit(unit.name()));
   }
 
-  /** An omitted resource that may be active on the node, and that no Pacemaker would move away. */
-  public static Optional<InstalledUnit> strandedOn(NodeName node, Context context) {
+  /** The omitted resources that may be active on the node. */
+  public static Stream<InstalledUnit> activeOn(NodeName node, Context context) {
     return on(node, context)
         .resources()
-        .filter(_ -> context.cluster().failover() == Failover.MANUAL)
-        .filter(unit -> !OmittedUnitReport.on(node, context).has(Fault.INACTIVE, unit))
-        .findFirst();
+        .filter(unit -> !OmittedUnitReport.on(node, context).has(Fault.INACTIVE, unit));
   }
 
   public boolean hasUnit(String name) {

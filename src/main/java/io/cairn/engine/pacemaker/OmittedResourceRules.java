@@ -32,48 +32,62 @@ record OmittedResourceRules(Context context, Members members) {
 
   /**
    * The scheduler's verdict, as {@link PlacementRules#noFailover} has it for a declared resource. A
-   * replica that is not in sync has a finding of its own.
+   * replica that is not in sync has a finding of its own, and so has the maintenance mode.
    */
   Stream<Finding> noFailover(PacemakerFacts seen) {
-    if (seen.isHeld()
+    if ((seen.isHeld() && seen.hasLease())
         || !members.nodes().stream().allMatch(node -> seen.sees(node) && !seen.isAside(node))) {
       return Stream.empty();
     }
     return members.nodes().stream()
         .flatMap(
             node ->
-                strandedOn(node)
+                activeOn(node)
                     .filter(unit -> !OmittedUnitReport.on(node, context).has(Fault.UNSYNCED, unit))
-                    .map(unit -> stranded(unit.layer().orElseThrow(), node)));
+                    .filter(unit -> !seen.isUnmanaged(id(unit)))
+                    .flatMap(unit -> noFailover(unit, node).stream()));
   }
 
-  /** The omitted resources that are active on the node, and would start nowhere else. */
-  Stream<InstalledUnit> strandedOn(NodeName node) {
-    return OmittedLayers.on(node, context)
-        .resources()
-        .filter(unit -> !OmittedUnitReport.on(node, context).has(Fault.INACTIVE, unit))
-        .filter(unit -> isStranded(CibElement.OURS + unit.layer().orElseThrow(), node));
+  /** Why an omitted resource may stop if the node goes into standby. */
+  Optional<String> standbyObstacle(NodeName node) {
+    return SimulatedFailure.of(node, context)
+        .flatMap(
+            failure ->
+                activeOn(node)
+                    .filter(unit -> failure.strands(id(unit)))
+                    .findFirst()
+                    .map(
+                        unit ->
+                            (failure.result().isPresent()
+                                    ? "%s would stop, because no node but %s may run it"
+                                    : "%s might stop, because crm_simulate has failed or timed out on %s")
+                                .formatted(unit.words(), node)));
   }
 
   /** Of a group of resources, only one is in the CIB. */
-  private boolean isStranded(String id, NodeName node) {
-    return context.facts(node).map(PacemakerFacts::of).filter(seen -> seen.has(id)).isPresent()
-        && SimulatedFailure.of(node, context)
-            .filter(failure -> failure.result().isPresent() && failure.strands(id))
-            .isPresent();
+  private Stream<InstalledUnit> activeOn(NodeName node) {
+    return OmittedLayers.activeOn(node, context)
+        .filter(unit -> PacemakerFacts.of(context.facts(node).orElseThrow()).has(id(unit)));
   }
 
-  private static Finding stranded(String resource, NodeName node) {
+  private static String id(InstalledUnit resource) {
+    return CibElement.OURS + resource.layer().orElseThrow();
+  }
+
+  private Optional<Finding> noFailover(InstalledUnit resource, NodeName node) {
+    return SimulatedFailure.of(node, context)
+        .flatMap(failure -> failure.problem(id(resource), resource.layer().orElseThrow()))
+        .map(why -> noFailover(resource, node, why));
+  }
+
+  private static Finding noFailover(InstalledUnit resource, NodeName node, String why) {
     return Finding.warning(Code.HA_OMITTED_NO_FAILOVER)
         .at(Location.of(node))
-        .saw(
-            "if %s failed now, no other node would run %s".formatted(node, resource),
-            "a start on another node")
+        .saw(why, "a start of %s on another node".formatted(resource.layer().orElseThrow()))
         .because(
             "The resource has not been destroyed, so clients may still depend on it. The usual cause is a ban.",
             "Declare the layer again, and 'cairn status' names the cause. To remove a ban, on any node:\n  crm_resource --clear --resource "
-                + CibElement.OURS
-                + resource);
+                + id(resource));
   }
 
   private Optional<String> harm(String resource, NodeFacts facts) {

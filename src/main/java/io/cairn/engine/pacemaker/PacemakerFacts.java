@@ -281,6 +281,12 @@ record PacemakerFacts(
                         && "false".equals(resource.get("managed")));
   }
 
+  /** Whether that resource is in maintenance mode, alone or with the whole cluster. */
+  boolean isUnmanaged(String id) {
+    return has("cairn-held")
+        || resource(id).filter(seen -> seen.attribute("managed").equals("false")).isPresent();
+  }
+
   /** Whether a Cairn command has requested maintenance mode, which then ends with the command. */
   boolean hasLease() {
     return words.contains("lease") || hasMetaAttributes("hold-");

@@ -4,7 +4,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
 import io.cairn.engine.DiskState;
 import io.cairn.engine.NodeState;
-import io.cairn.engine.fact.InstalledUnit;
+import io.cairn.engine.OmittedLayers;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.PlanSymbol;
@@ -12,6 +12,7 @@ import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
+import io.cairn.graph.policy.Failover;
 import java.util.List;
 import java.util.Optional;
 
@@ -125,11 +126,15 @@ public final class PacemakerOperations {
         .flatMap(seen -> new PlacementRules(context, resource, seen).moveObstacle());
   }
 
-  /** An omitted resource that Pacemaker would stop if the node went into standby. */
-  public static Optional<InstalledUnit> strandedOn(NodeName node, Context context) {
+  /** Why an omitted resource would not leave that node for another one, if it were evacuated. */
+  public static Optional<String> whyOmittedResourceStays(NodeName node, Context context) {
+    if (context.cluster().failover() == Failover.MANUAL) {
+      return OmittedLayers.activeOn(node, context)
+          .findFirst()
+          .map(unit -> "%s would stay active on %s".formatted(unit.words(), node));
+    }
     return Members.of(context.cluster())
-        .flatMap(
-            members -> new OmittedResourceRules(context, members).strandedOn(node).findFirst());
+        .flatMap(members -> new OmittedResourceRules(context, members).standbyObstacle(node));
   }
 
   /** Whether that node runs Pacemaker with scripts of another version, which 'apply' updates. */

@@ -29,15 +29,19 @@ record SimulatedFailure(NodeName node, Optional<CibElement> result) {
 
   /** The reason why the resource would not survive the failure; empty if it would. */
   Optional<String> problem(Layer.Drbd resource) {
+    return problem(Cib.id(resource), resource.name().text());
+  }
+
+  /** The same for a primitive of the CIB, and the name of its layer. */
+  Optional<String> problem(String id, String name) {
     if (result.isEmpty()) {
       return Optional.of("crm_simulate has failed or timed out on " + node);
     }
     if (all("fencing_action").noneMatch(action -> action.attribute("target").equals(node.text()))) {
       return Optional.of("if " + node + " failed now, Pacemaker would not fence that node");
     }
-    return strands(resource)
-        ? Optional.of(
-            "if %s failed now, no other node would run %s".formatted(node, resource.name()))
+    return strands(id)
+        ? Optional.of("if %s failed now, no other node would run %s".formatted(node, name))
         : Optional.empty();
   }
 
