@@ -180,7 +180,7 @@ public final class Snapshots {
   }
 
   private Answer restore(Layer layer, SnapshotTarget.Volumes volumes, SnapshotName name) {
-    VolumeSet set = new VolumeSet(volumes, context);
+    VolumeRestore set = new VolumeRestore(volumes, context);
     List<VolumeSnapshots> toGo =
         volumes(volumes).filter(volume -> !set.isBack(volume, name)).toList();
     return (toGo.isEmpty() ? Optional.<Answer>empty() : unknown(layer, name))
@@ -199,7 +199,7 @@ public final class Snapshots {
       case SnapshotTarget.Volumes volumes ->
           sharedSnapshot(layer, volumes)
               .or(() -> unknown(layer, name))
-              .or(() -> new VolumeSet(volumes, context).neededToGoBack(name))
+              .or(() -> new VolumeRestore(volumes, context).neededToGoBack(name))
               .orElseGet(
                   () ->
                       simply(

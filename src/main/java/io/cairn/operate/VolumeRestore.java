@@ -1,0 +1,197 @@
+package io.cairn.operate;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.OmittedLayers;
+import io.cairn.engine.drbd.DrbdEngine;
+import io.cairn.engine.lvm.VolumeSnapshots;
+import io.cairn.engine.snapshot.Snapshot;
+import io.cairn.engine.snapshot.SnapshotName;
+import io.cairn.engine.step.Step;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.Layer;
+import io.cairn.graph.Mobility;
+import io.cairn.graph.name.LayerName;
+import io.cairn.graph.name.NodeName;
+import io.cairn.operate.Snapshots.Answer;
+import io.cairn.plan.Plan;
+import io.cairn.plan.Selection;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The rollback of a {@link VolumeSet}. DRBD recovers as after a power loss on all nodes: only the
+ * blocks in its activity log are resynced from the former primary (User's Guide 8.4, "The Activity
+ * Log").
+ */
+record VolumeRestore(SnapshotTarget.Volumes volumes, Context context) {
+  private static final DrbdEngine DRBD = new DrbdEngine();
+
+  private Cluster cluster() {
+    return context.cluster();
+  }
+
+  private List<VolumeSnapshots> each() {
+    return volumes.each(context);
+  }
+
+  private List<Layer> over() {
+    return new VolumeSet(volumes, context).over();
+  }
+
+  /**
+   * Refuses if a layer over the volumes cannot be stopped: a group that does not move is never
+   * deactivated.
+   */
+  Optional<Answer> cannotStop() {
+    return over().stream()
+        .filter(Layer.VolumeGroup.class::isInstance)
+        .filter(group -> cluster().mobility(group) instanceof Mobility.Fixed)
+        .findFirst()
+        .map(
+            group ->
+                new Refusal(
+                    group.name() + " is over it, and Cairn cannot stop that layer.",
+                    "Restore a volume higher in the stack."));
+  }
+
+  Optional<Answer> hasOmittedLayers() {
+    return OmittedLayers.obstacle(over(), context)
+        .map(why -> new Refusal(why, OmittedLayers.CORRECTION));
+  }
+
+  /** Refuses while a client has cached blocks of the volumes. */
+  Optional<Answer> hasClients() {
+    return over().stream()
+        .flatMap(layer -> context.restoreObstacle(layer).stream())
+        .findFirst()
+        .map(why -> new Refusal(why, "Unmount the disk on the initiator, and log out."));
+  }
+
+  /** Stops everything over the volumes, restores them, and starts everything again. */
+  Answer rollBack(SnapshotName name) {
+    SnapshotName keep = keep();
+    Plan back =
+        Plan.of(
+            each().stream()
+                .map(
+                    volume ->
+                        isBack(volume, name)
+                            ? volume.retake(name, taken(name))
+                            : volume.rollBack(name, keep))
+                .toList());
+    return volumes.resources().isEmpty() ? alone(back) : replicas(back, name);
+  }
+
+  /**
+   * Whether that replica was already restored by an interrupted restore. Its resource has been kept
+   * down since, so nothing was written.
+   */
+  boolean isBack(VolumeSnapshots volume, SnapshotName name) {
+    return !volume.has(name)
+        && volumes.resources().stream()
+            .flatMap(resource -> DRBD.goingBackTo(resource, volume.node(), context).stream())
+            .anyMatch(name::equals);
+  }
+
+  /**
+   * Refuses to delete a snapshot that an unfinished restore needs. Without the snapshot, its
+   * replica would count as restored: see {@link #isBack}.
+   */
+  Optional<Answer> neededToGoBack(SnapshotName name) {
+    return volumes.resources().stream()
+        .filter(
+            resource ->
+                volumes.byNode().keySet().stream()
+                    .flatMap(node -> DRBD.goingBackTo(resource, node, context).stream())
+                    .anyMatch(name::equals))
+        .findFirst()
+        .map(
+            resource ->
+                new Refusal(
+                    "%s is being restored to %s, and not all replicas are restored yet."
+                        .formatted(resource.name(), name),
+                    "Finish that restore first: cairn snapshot restore %s %s"
+                        .formatted(resource.name(), name)));
+  }
+
+  private Optional<String> taken(SnapshotName name) {
+    return each().stream()
+        .flatMap(volume -> volume.all().stream())
+        .filter(snapshot -> snapshot.name().equals(name))
+        .map(Snapshot::created)
+        .findFirst();
+  }
+
+  /** Uses the same name on every node, so that the kept state can also be restored as one. */
+  private SnapshotName keep() {
+    Set<String> taken =
+        each().stream()
+            .flatMap(volume -> volume.all().stream())
+            .map(snapshot -> snapshot.name().text())
+            .collect(Collectors.toSet());
+    return IntStream.iterate(1, number -> number + 1)
+        .mapToObj(number -> "before-restore-" + number)
+        .filter(name -> !taken.contains(name))
+        .findFirst()
+        .map(SnapshotName::new)
+        .orElseThrow();
+  }
+
+  private Answer alone(Plan back) {
+    List<Step> stops = new ArrayList<>();
+    List<Step> starts = new ArrayList<>();
+    for (NodeName node : volumes.byNode().keySet()) {
+      for (Layer layer : over().reversed()) {
+        stops.addAll(context.stop(layer, node));
+      }
+      for (Layer layer : over()) {
+        starts.addAll(context.start(layer, node));
+      }
+    }
+    return new Answer.Possible(
+        Plan.of(stops).then(back).then(Plan.of(starts)), Plan.EMPTY, Optional.empty());
+  }
+
+  private Answer replicas(Plan back, SnapshotName name) {
+    Plan plan = Plan.EMPTY;
+    for (Layer.Drbd resource : volumes.resources().reversed()) {
+      plan = plan.then(Plan.of(stops(resource)));
+    }
+    plan =
+        plan.then(
+            Plan.of(each().stream().flatMap(volume -> volume.verify(name).stream()).toList()));
+    for (Layer.Drbd resource : volumes.resources().reversed()) {
+      plan = plan.then(Plan.of(DRBD.takeDown(resource, name, context)));
+    }
+    Plan up =
+        Plan.of(
+            volumes.resources().stream()
+                .flatMap(resource -> DRBD.allowUp(resource, context).stream())
+                .toList());
+    Set<LayerName> rest = new LinkedHashSet<>();
+    over().forEach(layer -> rest.add(layer.name()));
+    return new Answer.Possible(
+        plan.then(back).then(up), Plan.EMPTY, Optional.of(new Selection(Set.of(), rest)));
+  }
+
+  /**
+   * Stops the layers over the resource. It is not demoted, which would make the node forget that it
+   * is the primary.
+   */
+  private List<Step> stops(Layer.Drbd resource) {
+    List<Step> stops = new ArrayList<>();
+    for (NodeName node : ResourceRelocation.primaries(context, resource)) {
+      for (Layer layer : cluster().movingWith(resource).reversed()) {
+        if (!layer.equals(resource) && cluster().downFrom(layer).contains(resource)) {
+          stops.addAll(context.stop(layer, node));
+        }
+      }
+    }
+    return stops;
+  }
+}
