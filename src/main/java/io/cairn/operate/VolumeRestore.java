@@ -84,7 +84,7 @@ record VolumeRestore(SnapshotTarget.Volumes volumes, Context context) {
                             ? volume.retake(name, taken(name))
                             : volume.rollBack(name, keep))
                 .toList());
-    return volumes.resources().isEmpty() ? alone(back) : replicas(back, name);
+    return volumes.resources().isEmpty() ? alone(back) : replicas(back, name, keep);
   }
 
   /**
@@ -127,8 +127,29 @@ record VolumeRestore(SnapshotTarget.Volumes volumes, Context context) {
         .findFirst();
   }
 
-  /** Uses the same name on every node, so that the kept state can also be restored as one. */
+  /**
+   * The same name on every node, so that the kept state can also be restored as one. An interrupted
+   * rollback continues with its name: a new one would cover rolled-back and current replicas, which
+   * DRBD can take for identical. No replica is changed until all nodes have recorded the name, and
+   * no record is removed until all replicas are changed.
+   */
   private SnapshotName keep() {
+    List<Optional<SnapshotName>> recorded =
+        volumes.byNode().keySet().stream()
+            .map(node -> resourceOn(node).flatMap(it -> DRBD.keeping(it, node, context)))
+            .distinct()
+            .toList();
+    return recorded.getFirst().filter(_ -> recorded.size() == 1).orElseGet(this::unusedName);
+  }
+
+  /** The resource that the volume of that node backs. */
+  private Optional<Layer.Drbd> resourceOn(NodeName node) {
+    return volumes.resources().stream()
+        .filter(resource -> cluster().nodesOf(resource).contains(node))
+        .findFirst();
+  }
+
+  private SnapshotName unusedName() {
     Set<String> taken =
         each().stream()
             .flatMap(volume -> volume.all().stream())
@@ -157,7 +178,7 @@ record VolumeRestore(SnapshotTarget.Volumes volumes, Context context) {
         Plan.of(stops).then(back).then(Plan.of(starts)), Plan.EMPTY, Optional.empty());
   }
 
-  private Answer replicas(Plan back, SnapshotName name) {
+  private Answer replicas(Plan back, SnapshotName name, SnapshotName keep) {
     Plan plan = Plan.EMPTY;
     for (Layer.Drbd resource : volumes.resources().reversed()) {
       plan = plan.then(Plan.of(stops(resource)));
@@ -166,7 +187,7 @@ record VolumeRestore(SnapshotTarget.Volumes volumes, Context context) {
         plan.then(
             Plan.of(each().stream().flatMap(volume -> volume.verify(name).stream()).toList()));
     for (Layer.Drbd resource : volumes.resources().reversed()) {
-      plan = plan.then(Plan.of(DRBD.takeDown(resource, name, context)));
+      plan = plan.then(Plan.of(DRBD.takeDown(resource, name, keep, context)));
     }
     Plan up =
         Plan.of(

@@ -195,6 +195,33 @@ class SnapshotsTest {
     Golden.check("snapshots/taken-anew.txt", text(Plan.of(List.of(anew))));
   }
 
+  /** livenode1 has kept its state as k, and was rolled back; the others were not. */
+  @Test
+  void aRepeatedRestoreKeepsTheFormerStateUnderItsFirstName() {
+    Context interrupted = deep;
+    for (NodeName node : deep.cluster().nodes().keySet()) {
+      for (String probe : List.of("drbd:r0-lower", "drbd:r0")) {
+        interrupted =
+            with(interrupted, node, probe, out -> "going-back-to all2\nkeeping k\n" + out);
+      }
+    }
+    Context keptOnOne =
+        with(interrupted, new NodeName("livenode1"), "lvm:lvs", out -> copied(out, "k"));
+
+    assertThat(possible(new Snapshots(keptOnOne).restore(layer("r0"), ALL)).plan().steps())
+        .filteredOn(step -> step.action().toString().contains("--name DRBDLV1.k "))
+        .extracting(Step::id)
+        .containsExactly("DRBDLV1/restore-all2@livenode2", "DRBDLV1/restore-all2@livenode3");
+  }
+
+  /** The report of lvs with another snapshot, like all2. */
+  private static String copied(String report, String name) {
+    return Pattern.compile("\\{[^{}]*\"DRBDLV1\\.all2\"[^{}]*}")
+        .matcher(report)
+        .replaceFirst(
+            row -> Matcher.quoteReplacement(row.group().replace("all2", name) + "," + row.group()));
+  }
+
   private static Context with(
       Context before, NodeName node, String probe, UnaryOperator<String> change) {
     NodeFacts facts = before.observed().facts(node).orElseThrow();

@@ -378,9 +378,11 @@ public final class DrbdEngine
    *
    * @param until the snapshot that the replicas are about to roll back to; nothing else may use the
    *     resource before that
+   * @param keep the snapshot that will hold the current state
    */
-  public List<Step> takeDown(Layer.Drbd resource, SnapshotName until, Context context) {
-    return new DrbdOperations(view(resource, context), context).takeDown(until);
+  public List<Step> takeDown(
+      Layer.Drbd resource, SnapshotName until, SnapshotName keep, Context context) {
+    return new DrbdOperations(view(resource, context), context).takeDown(until, keep);
   }
 
   /**
@@ -391,6 +393,15 @@ public final class DrbdEngine
     return view(resource, context)
         .on(node)
         .flatMap(on -> on.known().goingBackTo())
+        .filter(SnapshotName::isValid)
+        .map(SnapshotName::new);
+  }
+
+  /** The snapshot in which that rollback keeps the former state. */
+  public Optional<SnapshotName> keeping(Layer.Drbd resource, NodeName node, Context context) {
+    return view(resource, context)
+        .on(node)
+        .flatMap(on -> on.known().keeping())
         .filter(SnapshotName::isValid)
         .map(SnapshotName::new);
   }

@@ -307,13 +307,13 @@ public record VolumeSnapshots(Layer volume, NodeName node, Context context) {
    * content. The volume must not be in use.
    *
    * @param keep the snapshot name under which a thin volume's current content is kept; a thick
-   *     volume has no space for that
+   *     volume has no space for that. If it exists, an interrupted rollback has taken it
    */
   public Step rollBack(SnapshotName name, SnapshotName keep) {
     String snapshot = nameOf(name);
     String here = path(volume.name().text());
     String keeping =
-        isThin()
+        isThin() && !has(keep)
             ? create(nameOf(keep), SnapshotTags.NOW, Optional.empty(), new SnapshotCowSize.Whole())
                 + "\n"
             : "";
@@ -346,7 +346,7 @@ public record VolumeSnapshots(Layer volume, NodeName node, Context context) {
         .guard(guards().isSnapshot(snapshot))
         .guard(guards().isClosed(volume.name().text()))
         .guard(guards().isClosed(snapshot))
-        .guard(guards().hasNo(nameOf(keep)))
+        .guard(has(keep) ? guards().isSnapshot(nameOf(keep)) : guards().hasNo(nameOf(keep)))
         .runs(
             Command.script(keeping + merge + create(snapshot, "$taken", schedule, cowSize)),
             Command.SETTLE)

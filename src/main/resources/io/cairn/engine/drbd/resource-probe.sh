@@ -22,6 +22,7 @@ for file in "$mark" "$roles" "$growing" "$changed"; do
   while IFS= read -r line || [ -n "$line" ]; do echo "text $file $line"; done < "$file"
 done
 [ ! -e "$restoring" ] || echo "going-back-to $(sed -n 's/^# snapshot //p' "$restoring")"
+[ ! -e "$restoring" ] || sed -n 's/^# keep /keeping /p' "$restoring"
 if [ -s "$secret" ]; then sum=$(sha256sum "$secret"); echo "secret ${sum%% *}"; fi
 for unit in $units; do unit "$unit"; echo "unit $unit $enabled $active"; done
 if [ -n "$meta" ] && [ -z "$blocked" ]; then

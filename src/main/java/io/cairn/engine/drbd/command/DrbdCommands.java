@@ -150,15 +150,15 @@ public final class DrbdCommands {
    * Makes the unit refuse to start, even after a reboot ({@code AssertPathExists} of
    * systemd.unit(5)).
    */
-  public static Command forbidUp(LayerName resource, SnapshotName until) {
+  public static Command forbidUp(LayerName resource, SnapshotName until, SnapshotName keep) {
     String file = DrbdPaths.restoring(resource);
     return Command.script(
         """
         mkdir -p %1$s
-        printf '# snapshot %3$s\\n[Unit]\\nAssertPathExists=!%2$s\\n' > %2$s
+        printf '# snapshot %3$s\\n# keep %4$s\\n[Unit]\\nAssertPathExists=!%2$s\\n' > %2$s
         sync %2$s %1$s
         systemctl daemon-reload"""
-            .formatted(directoryOf(file), file, until));
+            .formatted(directoryOf(file), file, until, keep));
   }
 
   /** The opposite of {@link #forbidUp}. */

@@ -188,16 +188,16 @@ public record DrbdOperations(ResourceView view, Context context) {
   }
 
   /** Takes the resource down on every reachable node, and keeps it down until {@link #allowUp}. */
-  public List<Step> takeDown(SnapshotName until) {
-    return view.everywhere().stream().map(on -> down(on.node(), until)).toList();
+  public List<Step> takeDown(SnapshotName until, SnapshotName keep) {
+    return view.everywhere().stream().map(on -> down(on.node(), until, keep)).toList();
   }
 
-  private Step down(NodeName node, SnapshotName until) {
+  private Step down(NodeName node, SnapshotName until, SnapshotName keep) {
     return Step.layer(view.name(), "take-down", node)
         .says("Take the resource down", "its backing device is about to change")
         .mark(PlanSymbol.CHANGE)
         .effect(Effect.DISRUPTIVE)
-        .runs(DrbdCommands.forbidUp(view.name(), until))
+        .runs(DrbdCommands.forbidUp(view.name(), until, keep))
         .runs(DrbdCommands.takeDown(view.name()))
         .check(view.guards().isDown())
         .build();

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  *     no growth is under way
  * @param settings whether the resource file is applied
  * @param goingBackTo the snapshot of an interrupted rollback
+ * @param keeping the snapshot in which that rollback keeps the former state
  * @param pairing empty with internal metadata, or if reading the devices blocks
  */
 public record ResourceFacts(
@@ -32,6 +33,7 @@ public record ResourceFacts(
     Optional<String> growing,
     Settings settings,
     Optional<String> goingBackTo,
+    Optional<String> keeping,
     Optional<MetadataPairing> pairing) {
   public ResourceFacts {
     roles = List.copyOf(roles);
@@ -76,7 +78,7 @@ public record ResourceFacts(
   /** These facts with another backing disk. */
   public ResourceFacts with(Disk other) {
     return new ResourceFacts(
-        other, mark, roles, secretSum, units, growing, settings, goingBackTo, pairing);
+        other, mark, roles, secretSum, units, growing, settings, goingBackTo, keeping, pairing);
   }
 
   /** Parses the reply to the resource's probe. */
@@ -109,6 +111,7 @@ public record ResourceFacts(
             ? Settings.NOT_YET
             : Settings.IN_FORCE,
         values(lines, "going-back-to").findFirst(),
+        values(lines, "keeping").findFirst(),
         values(lines, "external").findFirst().map(MetadataPairing::parse));
   }
 
