@@ -172,7 +172,7 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
   private String createMetadata() {
     return switch (stack.place()) {
       case MetadataPlace.Appended _ ->
-          "zero_superblock\n" + DrbdCommands.renewMetadata(stack.name()).toShell();
+          "zero_superblock\n" + DrbdCommands.appendMetadata(stack.name()).toShell();
       case MetadataPlace.Separate(var metadata) -> metadata.create().toShell();
     };
   }

@@ -109,7 +109,7 @@ record StateRules(ResourceView view, Context context) {
 
   private Optional<Finding> restoreNotEnded() {
     List<ResourceView.OnNode> kept =
-        view.seen().stream().filter(on -> on.known().goingBackTo().isPresent()).toList();
+        view.everywhere().stream().filter(on -> on.known().goingBackTo().isPresent()).toList();
     if (kept.isEmpty()) {
       return Optional.empty();
     }

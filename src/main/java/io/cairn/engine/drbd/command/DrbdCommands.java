@@ -155,8 +155,10 @@ public final class DrbdCommands {
     return Command.script(
         """
         mkdir -p %1$s
-        printf '# snapshot %3$s\\n# keep %4$s\\n[Unit]\\nAssertPathExists=!%2$s\\n' > %2$s
-        sync %2$s %1$s
+        printf '# snapshot %3$s\\n# keep %4$s\\n[Unit]\\nAssertPathExists=!%2$s\\n' > %2$s.new
+        sync %2$s.new
+        mv %2$s.new %2$s
+        sync %1$s
         systemctl daemon-reload"""
             .formatted(directoryOf(file), file, until, keep));
   }
@@ -166,7 +168,7 @@ public final class DrbdCommands {
     String file = DrbdPaths.restoring(resource);
     return Command.script(
         """
-        rm -f %2$s
+        rm -f %2$s %2$s.new
         [ ! -d %1$s ] || rmdir --ignore-fail-on-non-empty %1$s
         systemctl daemon-reload"""
             .formatted(directoryOf(file), file));
@@ -187,9 +189,17 @@ public final class DrbdCommands {
 
   /**
    * Recreates a replica's metadata. The replica loses its history and becomes the sync target of
-   * any peer. Guards must have proved that this is safe.
+   * any peer. Guards must have proved that this is safe. drbdmeta cannot size a physical volume
+   * that LVM's filter hides, and would refuse although the metadata already has its place
+   * (drbdmeta.c, {@code check_for_existing_data}).
    */
   public static Command renewMetadata(LayerName resource) {
+    return Command.exec(
+        "drbdadm", "--", "--force", "--ignore-sanity-checks", "create-md", resource + "/0");
+  }
+
+  /** Creates metadata behind a file system; drbdmeta refuses if the two would overlap. */
+  public static Command appendMetadata(LayerName resource) {
     return Command.exec("drbdadm", "--", "--force", "create-md", resource + "/0");
   }
 

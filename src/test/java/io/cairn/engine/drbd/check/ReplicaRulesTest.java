@@ -72,7 +72,7 @@ class ReplicaRulesTest {
     assertThat(discard.commands().stream().map(Command::shown))
         .containsExactly(
             "drbdadm down r0",
-            "drbdadm -- --force create-md r0/0",
+            "drbdadm -- --force --ignore-sanity-checks create-md r0/0",
             "sh /usr/local/lib/cairn/drbd.sh up r0");
     assertThat(discard.guards().stream().map(Guard::what))
         .contains(
