@@ -23,7 +23,7 @@ layers:
   cachedlv: { type: lv, over: VG1, on: md0, size: 3G, cache: { on: md1, size: 256M, mode: writethrough } }
   DRBDVG:   { type: vg, over: cachedlv }
   DRBDpool: { type: thinpool, over: DRBDVG, size: 2560M }
-  DRBDLV1:  { type: thin, over: DRBDpool, size: 1536M }
+  DRBDLV1:  { type: thin, over: DRBDpool, size: 1536M, snapshots: { every: 1d, keep: 2 } }
   r0:       { type: drbd, over: DRBDLV1, nodes: [livenode5, livenode6], prefer: livenode5 }
   r0-U:     { type: drbd, over: { livenode5: r0, livenode6: r0, livenode7: DRBDLV1 }, prefer: livenode5, address: 10.1.1.30, protocol: A }
   DRBDVG2:  { type: vg, over: r0-U }

@@ -1,9 +1,10 @@
 # Managed by Cairn. Changes here are overwritten; change the cluster file.
-# sh thin-snapshots.sh CLUSTER GROUP VOLUME POOL MOST EVERY:SECONDS:KEEP...
+# sh thin-snapshots.sh CLUSTER GROUP VOLUME POOL MOST [below RESOURCE]... EVERY:SECONDS:KEEP...
 # Run by the units cairn-snapshots-VOLUME.service. Takes the snapshots that are due, where the pool
 # is less than MOST percent full, and deletes the oldest of each schedule beyond KEEP.
-cluster=$1 group=$2 volume=$3 pool=$4 most=$5
+cluster=$1 group=$2 volume=$3 pool=$4 most=$5 resources='' owner=''
 shift 5
+while [ "$1" = below ]; do resources=${resources:+$resources }$2 owner=$(uname -n)-; shift 2; done
 set -eu
 export LC_ALL=C
 # a running command is allowed to finish: systemd signals only this shell
@@ -49,8 +50,21 @@ ask() {
 
 has() { case ,$1, in *",$2,"*) ;; *) return 1 ;; esac; }
 
+# Prints the data generations of the resources on the volume, and fails unless the volume holds their current data. A
+# resync leaves its target inconsistent, and changes the generation. A stacked resource is up only on its pair's primary.
+generations() {
+  for resource in $resources; do
+    [ ! -e "/etc/systemd/system/cairn-drbd-$resource.service.d/restore-not-ended.conf" ] || return 1
+    state="$(drbdadm role "$resource") $(drbdadm dstate "$resource")"
+    case $state in Primary/*' UpToDate/'* | */Primary' UpToDate/'*) ;; *) return 1 ;; esac
+    drbdadm get-gi "$resource" < /dev/null | cut -d : -f 1-4
+    case $state in Secondary/*) return 0 ;; esac
+  done 2> /dev/null
+}
+
 # Checks that the volume group and the volume are the expected ones, and active on this node.
 look() {
+  generation=$(generations) || { echo "postponed: $resources is not in use, or not up to date on this node"; exit "$status"; }
   ask vgs --noheadings --options vg_missing_pv_count,vg_tags -- "$group"
   read -r missing tags <<END
 $said
@@ -74,7 +88,7 @@ of_schedule() {
   printf '%s\n' "$volumes" | while read -r name tags; do
     has "$tags" "cairn:$cluster" && has "$tags" cairn-snapshot && has "$tags" "cairn-schedule:$1" || continue
     case $name in
-      "$volume.every-$1-"[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]T[0-9][0-9][0-9][0-9][0-9][0-9]Z) echo "$name" ;;
+      "$volume.every-$1-$owner"[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]T[0-9][0-9][0-9][0-9][0-9][0-9]Z) echo "$name" ;;
     esac
   done | sort
 }
@@ -95,10 +109,16 @@ END
 take() {
   has_room || return 1
   time=$(date --utc --date="@$now" +%Y-%m-%dT%H:%M:%SZ) || return 1
+  snapshot=$volume.every-$1-$owner$stamp
   change lvcreate --yes --snapshot --setactivationskip y --config backup/archive=0 \
-    --name "$volume.every-$1-$stamp" \
+    --name "$snapshot" \
     --addtag "cairn:$cluster" --addtag cairn-snapshot --addtag "cairn-schedule:$1" \
-    --addtag "cairn-taken:$time" -- "$group/$volume"
+    --addtag "cairn-taken:$time" -- "$group/$volume" || return 1
+  if since=$(generations) && [ "$since" = "$generation" ]; then return 0; fi
+  echo "postponed: $resources changed its state during the snapshot"
+  # without the node lock: a Cairn command must not leave this snapshot behind
+  lvremove --yes --config backup/archive=0 -- "$group/$snapshot" || die "$snapshot may be inconsistent: delete it"
+  exit "$status"
 }
 
 delete() {

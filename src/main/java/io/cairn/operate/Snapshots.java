@@ -182,9 +182,11 @@ public final class Snapshots {
   private Answer restore(Layer layer, SnapshotTarget.Volumes volumes, SnapshotName name) {
     VolumeRestore set = new VolumeRestore(volumes, context);
     List<VolumeSnapshots> toGo =
-        volumes(volumes).filter(volume -> !set.isBack(volume, name)).toList();
+        set.origins(name).stream().filter(volume -> !set.isBack(volume, name)).toList();
     return (toGo.isEmpty() ? Optional.<Answer>empty() : unknown(layer, name))
         .or(() -> obstacle(toGo.stream(), volume -> volume.toRollBack(name)))
+        .or(() -> set.isActiveElsewhere(name))
+        .or(() -> set.cannotKeep(name))
         .or(set::cannotStop)
         .or(set::hasOmittedLayers)
         .or(set::hasClients)

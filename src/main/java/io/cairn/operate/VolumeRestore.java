@@ -4,6 +4,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.OmittedLayers;
 import io.cairn.engine.drbd.DrbdEngine;
 import io.cairn.engine.lvm.VolumeSnapshots;
+import io.cairn.engine.lvm.sizing.SnapshotCowSize;
 import io.cairn.engine.snapshot.Snapshot;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Step;
@@ -27,6 +28,9 @@ import java.util.stream.IntStream;
  * The rollback of a {@link VolumeSet}. DRBD recovers as after a power loss on all nodes: only the
  * blocks in its activity log are resynced from the former primary (User's Guide 8.4, "The Activity
  * Log").
+ *
+ * <p>A scheduled snapshot exists on one replica only. That one is rolled back, and the others are
+ * resynced from it in full.
  */
 record VolumeRestore(SnapshotTarget.Volumes volumes, Context context) {
   private static final DrbdEngine DRBD = new DrbdEngine();
@@ -75,16 +79,77 @@ record VolumeRestore(SnapshotTarget.Volumes volumes, Context context) {
   /** Stops everything over the volumes, restores them, and starts everything again. */
   Answer rollBack(SnapshotName name) {
     SnapshotName keep = keep();
-    Plan back =
-        Plan.of(
-            each().stream()
-                .map(
-                    volume ->
-                        isBack(volume, name)
-                            ? volume.retake(name, taken(name))
-                            : volume.rollBack(name, keep))
-                .toList());
+    List<Step> keeps =
+        others(name).stream()
+            .filter(volume -> !volume.has(keep))
+            .map(volume -> volume.take(keep, new SnapshotCowSize.Whole()))
+            .toList();
+    List<Step> merges =
+        origins(name).stream()
+            .map(
+                volume ->
+                    isBack(volume, name)
+                        ? volume.retake(name, taken(name))
+                        : volume.rollBack(name, keep))
+            .toList();
+    List<Step> invalidations =
+        others(name).stream()
+            .map(VolumeSnapshots::node)
+            .map(
+                node ->
+                    DRBD.invalidate(
+                        resourceOn(node).orElseThrow(), node, owner(name).orElseThrow(), context))
+            .toList();
+    Plan back = Plan.of(keeps).then(Plan.of(merges)).then(Plan.of(invalidations));
     return volumes.resources().isEmpty() ? alone(back) : replicas(back, name, keep);
+  }
+
+  /** The only node that has the snapshot, if it is a scheduled one of a replica. */
+  private Optional<NodeName> owner(SnapshotName name) {
+    return volumes.byNode().keySet().stream()
+        .filter(node -> !volumes.resources().isEmpty() && name.isOfReplicaOn(node))
+        .findFirst();
+  }
+
+  /** The volumes that are rolled back. */
+  List<VolumeSnapshots> origins(SnapshotName name) {
+    return each().stream()
+        .filter(volume -> owner(name).map(volume.node()::equals).orElse(true))
+        .toList();
+  }
+
+  /** The replicas that are resynced instead. */
+  private List<VolumeSnapshots> others(SnapshotName name) {
+    return each().stream()
+        .filter(volume -> owner(name).filter(node -> !node.equals(volume.node())).isPresent())
+        .toList();
+  }
+
+  /** Refuses unless the replicas that are resynced can keep their current state. */
+  Optional<Answer> cannotKeep(SnapshotName name) {
+    SnapshotName keep = keep();
+    return others(name).stream()
+        .filter(volume -> !volume.has(keep))
+        .flatMap(volume -> volume.toTake(keep, new SnapshotCowSize.Whole()).stream())
+        .findFirst()
+        .map(found -> new Refusal(found.why(), found.correction()));
+  }
+
+  /** The node that is promoted afterwards must have the data, or wait for the whole resync. */
+  Optional<Answer> isActiveElsewhere(SnapshotName name) {
+    return owner(name)
+        .filter(owner -> !isUnderWay(name, owner))
+        .filter(
+            owner ->
+                volumes.resources().stream()
+                    .anyMatch(resource -> !context.activeOn(resource).contains(owner)))
+        .map(
+            owner ->
+                new Refusal(
+                    "only %s has snapshot %s, and %s is not active there."
+                        .formatted(owner, name, volumes.resources().getLast().name()),
+                    "Restore a snapshot of the active node, or first: cairn move %s %s"
+                        .formatted(volumes.resources().getLast().name(), owner)));
   }
 
   /**
@@ -92,31 +157,37 @@ record VolumeRestore(SnapshotTarget.Volumes volumes, Context context) {
    * down since, so nothing was written.
    */
   boolean isBack(VolumeSnapshots volume, SnapshotName name) {
-    return !volume.has(name)
-        && volumes.resources().stream()
-            .flatMap(resource -> DRBD.goingBackTo(resource, volume.node(), context).stream())
-            .anyMatch(name::equals);
+    return !volume.has(name) && isUnderWay(name, volume.node());
+  }
+
+  private boolean isUnderWay(SnapshotName name, NodeName node) {
+    return volumes.resources().stream()
+        .flatMap(resource -> DRBD.goingBackTo(resource, node, context).stream())
+        .anyMatch(name::equals);
   }
 
   /**
    * Refuses to delete a snapshot that an unfinished restore needs. Without the snapshot, its
-   * replica would count as restored: see {@link #isBack}.
+   * replica would count as restored: see {@link #isBack}. Without the kept state, the repeated
+   * restore would keep rolled-back and current replicas under one name: see {@link #keep}.
    */
   Optional<Answer> neededToGoBack(SnapshotName name) {
-    return volumes.resources().stream()
-        .filter(
-            resource ->
-                volumes.byNode().keySet().stream()
-                    .flatMap(node -> DRBD.goingBackTo(resource, node, context).stream())
-                    .anyMatch(name::equals))
-        .findFirst()
-        .map(
-            resource ->
-                new Refusal(
-                    "%s is being restored to %s, and not all replicas are restored yet."
-                        .formatted(resource.name(), name),
-                    "Finish that restore first: cairn snapshot restore %s %s"
-                        .formatted(resource.name(), name)));
+    for (Layer.Drbd resource : volumes.resources()) {
+      for (NodeName node : volumes.byNode().keySet()) {
+        Optional<SnapshotName> target = DRBD.goingBackTo(resource, node, context);
+        if (target.isPresent()
+            && (name.equals(target.get())
+                || DRBD.keeping(resource, node, context).equals(Optional.of(name)))) {
+          return Optional.of(
+              new Refusal(
+                  "%s is being restored to %s, and not all replicas are restored yet."
+                      .formatted(resource.name(), target.get()),
+                  "Finish that restore first: cairn snapshot restore %s %s"
+                      .formatted(resource.name(), target.get())));
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   private Optional<String> taken(SnapshotName name) {

@@ -212,6 +212,30 @@ class SnapshotsTest {
         .filteredOn(step -> step.action().toString().contains("--name DRBDLV1.k "))
         .extracting(Step::id)
         .containsExactly("DRBDLV1/restore-all2@livenode2", "DRBDLV1/restore-all2@livenode3");
+    assertThat(
+            refused(new Snapshots(keptOnOne).delete(layer("r0"), new SnapshotName("k")))
+                .correction())
+        .endsWith("restore r0-lower all2");
+  }
+
+  private Answer restoreScheduled(String node) {
+    String name = "every-1h-" + node + "-20261127T090000Z";
+    return new Snapshots(with(deep, new NodeName(node), "lvm:lvs", out -> copied(out, name)))
+        .restore(layer("r0"), new SnapshotName(name));
+  }
+
+  @Test
+  void aScheduledSnapshotIsRestoredOnItsNodeAndResyncedToTheOthers() {
+    assertThat(ids(possible(restoreScheduled("livenode1")).plan()))
+        .filteredOn(id -> id.startsWith("DRBDLV1/") || id.contains("/invalidate"))
+        .containsExactly(
+            "DRBDLV1/snapshot-before-restore-1@livenode2",
+            "DRBDLV1/snapshot-before-restore-1@livenode3",
+            "DRBDLV1/restore-every-1h-livenode1-20261127T090000Z@livenode1",
+            "r0-lower/invalidate@livenode2",
+            "r0/invalidate@livenode3");
+    assertThat(refused(restoreScheduled("livenode2")).correction())
+        .endsWith("cairn move r0 livenode2");
   }
 
   /** The report of lvs with another snapshot, like all2. */

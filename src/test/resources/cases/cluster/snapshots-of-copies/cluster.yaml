@@ -8,8 +8,12 @@ layers:
   vg0:   { type: vg, over: /dev/disk/by-id/virtio-store1 }
   pool:  { type: thinpool, over: vg0, size: 80% }
   low:   { type: thin, over: pool, size: 4G, snapshots: { every: 1h, keep: 24 } }
-  r0:    { type: drbd, over: low, nodes: [node1, node2], prefer: node1 }
+  r0:    { type: drbd, over: { node1: low, node2: /dev/disk/by-id/virtio-store2 }, prefer: node1 }
   files: { type: ext4, over: r0, mount: /srv/files }
   web:   { type: lxc, over: files, image: debian/13, snapshots: { every: 1h, keep: 24 } }
   under: { type: thin, over: pool, size: 4G, snapshots: { every: 1h, keep: 24 } }
   vg1:   { type: vg, over: under }
+  alike: { type: thin, over: pool, size: 4G, snapshots: { every: 1h, keep: 24 } }
+  r1:    { type: drbd, over: alike }
+  bare:  { type: thin, over: pool, size: 4G, snapshots: { every: 1h, keep: 24 } }
+  r2:    { type: drbd, over: bare, metadata: /dev/disk/by-id/virtio-meta }

@@ -131,8 +131,7 @@ public final class DrbdGrammar {
                   BackupGrammar.ofLayer())
               .elsewhere(
                   "snapshots",
-                  "a DRBD snapshot must cover all replicas at once, which only 'cairn snapshot create' can do; schedule"
-                      + " snapshots for a thin volume or a btrfs over the resource"),
+                  "declare them for the thin volume (thin) below the resource, or for a thin volume or a btrfs over it"),
           LayerPages.DRBD,
           DrbdGrammar::resource);
 

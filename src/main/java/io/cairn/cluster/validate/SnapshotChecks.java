@@ -9,6 +9,7 @@ import io.cairn.diagnostic.ProblemCode;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +25,9 @@ final class SnapshotChecks {
    * {@code --metadatasize}). When that is full, the group cannot be changed, and no pool can grow.
    */
   private static final int MOST_IN_GROUP = 300;
+
+  /** The name of a replica's snapshot contains its node, and has at most 64 characters. */
+  private static final int LONGEST_NODE = 35;
 
   private final Draft draft;
   private final DraftStack stack;
@@ -91,12 +95,16 @@ final class SnapshotChecks {
       ProvidedKind offer = Draft.type(draft.layer(above)).offers();
       boolean isDirect = DraftStack.lower(draft, above).contains(name);
       if (isDirect && offer == ProvidedKind.REPLICA) {
-        refuse(
-            layer,
-            "'" + name + "', a backing device of '" + above + "'",
-            "a layer that one node can snapshot alone",
-            "Snapshots of replicas taken at different times cannot be restored together.",
-            "declare them for a thin volume or a btrfs over '" + above + "'");
+        whyNotRestorable(name)
+            .ifPresent(
+                why ->
+                    refuse(
+                        layer,
+                        "'" + name + "', a backing device of '" + above + "'",
+                        "a replica from which the whole resource can be restored",
+                        why,
+                        "declare them for a thin volume or a btrfs over '" + above + "'"));
+        return;
       } else if (isDirect && offer != ProvidedKind.FILE_SYSTEM) {
         refuse(
             layer,
@@ -106,6 +114,36 @@ final class SnapshotChecks {
             "");
       }
     }
+  }
+
+  /** Why the resources over the volume cannot be restored from a snapshot of one replica. */
+  private Optional<String> whyNotRestorable(String volume) {
+    for (String above : stack.above(volume)) {
+      ProvidedKind offer = Draft.type(draft.layer(above)).offers();
+      if (offer == ProvidedKind.ENCRYPTED || offer == ProvidedKind.SHARED) {
+        return Optional.of("Cairn restores no snapshot below '" + above + "'.");
+      }
+      if (offer == ProvidedKind.REPLICA && Draft.metadataDevice(draft.layer(above)).isPresent()) {
+        return Optional.of("A snapshot would lack the external metadata of '" + above + "'.");
+      }
+      if (offer == ProvidedKind.REPLICA
+          && !Draft.over(draft.layer(above)).stream().allMatch(lower -> isOn(lower, volume))) {
+        return Optional.of("Not all replicas of '" + above + "' are on this volume.");
+      }
+    }
+    return stack.nodesOf(volume).orElse(List.of()).stream()
+        .filter(node -> node.length() > LONGEST_NODE)
+        .findFirst()
+        .map(
+            node ->
+                "The snapshots are named after their node, and '%s' has more than %d characters."
+                    .formatted(node, LONGEST_NODE));
+  }
+
+  private boolean isOn(Value.Word lower, String volume) {
+    return lower.text().equals(volume)
+        || (stack.above(volume).contains(lower.text())
+            && Draft.type(draft.layer(lower.text())).offers() == ProvidedKind.REPLICA);
   }
 
   private void container(String name, Value.Fields layer) {
@@ -166,11 +204,19 @@ final class SnapshotChecks {
   }
 
   /** The longest suffix that a scheduled snapshot adds to the volume's name. */
-  static String longestName(Value.Fields layer) {
+  static String longestName(String volume, Draft draft, DraftStack stack) {
+    Value.Fields layer = draft.layer(volume);
+    String owner =
+        stack.above(volume).stream()
+            .filter(above -> Draft.type(draft.layer(above)).offers() == ProvidedKind.REPLICA)
+            .flatMap(resource -> stack.nodesOf(resource).orElse(List.of()).stream())
+            .max(Comparator.comparing(String::length))
+            .map(node -> "-" + node)
+            .orElse("");
     return layer.several("snapshots").stream()
         .map(each -> each.word("every").orElseThrow().text())
         .max(Comparator.comparing(String::length))
-        .map(every -> ".every-" + every + "-20261231T235959Z")
+        .map(every -> ".every-" + every + owner + "-20261231T235959Z")
         .orElse("");
   }
 }

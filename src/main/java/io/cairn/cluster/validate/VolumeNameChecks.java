@@ -199,13 +199,13 @@ final class VolumeNameChecks {
                     "The snapshots of %s are named %s.NAME, so the name would be ambiguous."
                         .formatted(other, other)));
     groupOf(name)
-        .filter(group -> escaped(group) + 1 + escaped(name) + suffix(layer) > LONGEST_DM)
+        .filter(group -> escaped(group) + 1 + escaped(name) + suffix(name) > LONGEST_DM)
         .ifPresent(
             group ->
                 reserved(
                     layer,
                     "'" + group + "/" + name + "', in which every hyphen counts twice",
-                    "names of at most " + (LONGEST_DM - suffix(layer) - 1) + " together",
+                    "names of at most " + (LONGEST_DM - suffix(name) - 1) + " together",
                     "A device-mapper name has 127 characters for both names and LVM's suffixes."));
   }
 
@@ -219,8 +219,8 @@ final class VolumeNameChecks {
         .findFirst();
   }
 
-  private static long suffix(Value.Fields layer) {
-    return Math.max(DM_SUFFIX, escaped(SnapshotChecks.longestName(layer)));
+  private long suffix(String volume) {
+    return Math.max(DM_SUFFIX, escaped(SnapshotChecks.longestName(volume, draft, stack)));
   }
 
   private Optional<String> groupOf(String volume) {

@@ -38,6 +38,7 @@ import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.drbd.state.Metadata;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
 import io.cairn.engine.drbd.state.ReplicationLink;
+import io.cairn.engine.drbd.state.ResourceFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Command;
@@ -51,6 +52,7 @@ import io.cairn.graph.unit.Size;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The engine for DRBD: block devices replicated between nodes. */
@@ -367,6 +369,11 @@ public final class DrbdEngine
     return new SplitBrainResolution(view(resource, context), context, split, keep).steps();
   }
 
+  /** Makes that replica the target of a full resync; {@link #takeDown} precedes. */
+  public Step invalidate(Layer.Drbd resource, NodeName node, NodeName source, Context context) {
+    return new DrbdOperations(view(resource, context), context).invalidate(node, source);
+  }
+
   /** Lets the resource come up again after {@link #takeDown}. */
   public List<Step> allowUp(Layer.Drbd resource, Context context) {
     return new DrbdOperations(view(resource, context), context).allowUp();
@@ -390,20 +397,22 @@ public final class DrbdEngine
    * meanwhile.
    */
   public Optional<SnapshotName> goingBackTo(Layer.Drbd resource, NodeName node, Context context) {
-    return view(resource, context)
-        .on(node)
-        .flatMap(on -> on.known().goingBackTo())
-        .filter(SnapshotName::isValid)
-        .map(SnapshotName::new);
+    return recorded(view(resource, context), node, ResourceFacts::goingBackTo);
   }
 
   /** The snapshot in which that rollback keeps the former state. */
   public Optional<SnapshotName> keeping(Layer.Drbd resource, NodeName node, Context context) {
-    return view(resource, context)
-        .on(node)
-        .flatMap(on -> on.known().keeping())
+    return recorded(view(resource, context), node, ResourceFacts::keeping);
+  }
+
+  private static Optional<SnapshotName> recorded(
+      ResourceView view, NodeName node, Function<ResourceFacts, Optional<String>> field) {
+    return view.everywhere().stream()
+        .filter(on -> on.node().equals(node))
+        .flatMap(on -> field.apply(on.known()).stream())
         .filter(SnapshotName::isValid)
-        .map(SnapshotName::new);
+        .map(SnapshotName::new)
+        .findFirst();
   }
 
   /**

@@ -168,7 +168,9 @@ record LvmStates(VgLayers layers, Context context) {
       overcommitted(pool, volume).ifPresent(detail::add);
     }
     if (layer instanceof Layer.ThinVolume thin) {
-      new ThinSchedule(thin, context.cluster()).inWords(context, facts).ifPresent(detail::add);
+      new ThinSchedule(thin, context.cluster())
+          .inWords(node, context, facts)
+          .ifPresent(detail::add);
     }
     return state(
         layer,

@@ -32,6 +32,9 @@ import java.util.stream.Stream;
  * schedule; a schedule deletes only snapshots with its tag. The kernel quiesces a file system
  * mounted directly from the volume (lvcreate suspends the volume with its file system, dmsetup(8)
  * "suspend").
+ *
+ * <p>Below a DRBD resource, each node of the pair snapshots its own replica, as a power loss would
+ * leave it. The nodes do not do that at the same moment, so the names contain the node.
  */
 record ThinSchedule(Layer.ThinVolume volume, Cluster cluster) {
   static final String SCRIPT = "/usr/local/lib/cairn/thin-snapshots.sh";
@@ -50,16 +53,34 @@ record ThinSchedule(Layer.ThinVolume volume, Cluster cluster) {
   private SnapshotUnits units() {
     VgLayers layers = VgLayers.of(volume, cluster);
     Layer.ThinPool pool = (Layer.ThinPool) cluster.lowerLayers(volume).getFirst();
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                cluster.name().text(),
+                layers.name().text(),
+                volume.name().text(),
+                pool.name().text(),
+                Integer.toString(VolumeSnapshots.fullest(pool))));
+    resources().forEach(resource -> arguments.addAll(List.of("below", resource.name().text())));
     return new SnapshotUnits(
         volume,
         layers.isReplicated() ? Units.below(volume, cluster) : Optional.empty(),
         script(),
-        List.of(
-            cluster.name().text(),
-            layers.name().text(),
-            volume.name().text(),
-            pool.name().text(),
-            Integer.toString(VolumeSnapshots.fullest(pool))));
+        arguments);
+  }
+
+  /** The resources whose replica is on the volume, lowest first. */
+  private List<Layer> resources() {
+    List<Layer> over = cluster.upFrom(volume);
+    return cluster.bottomUp().stream()
+        .filter(layer -> layer instanceof Layer.Drbd && over.contains(layer))
+        .toList();
+  }
+
+  /** A third replica lacks the lower resource's metadata, so the pair cannot be rebuilt from it. */
+  private boolean isDeclaredOn(NodeName node) {
+    return isDeclared()
+        && resources().stream().limit(1).allMatch(lower -> cluster.nodesOf(lower).contains(node));
   }
 
   List<Probe> probes() {
@@ -79,7 +100,7 @@ record ThinSchedule(Layer.ThinVolume volume, Cluster cluster) {
   }
 
   private Optional<Step> declared(NodeName node, Context context) {
-    return isDeclared()
+    return isDeclaredOn(node)
         ? units()
             .plan(
                 node,
@@ -89,12 +110,24 @@ record ThinSchedule(Layer.ThinVolume volume, Cluster cluster) {
         : SnapshotUnits.end(volume, node, context);
   }
 
-  /** The findings of the schedule on the node where the volume is active. */
+  /** The findings of the schedule. No snapshot is due of a replica that is idle or stale. */
   List<Finding> findings(NodeName node, Context context, LvmFacts facts) {
-    return context.activeOn(volume).contains(node) && isDeclared()
-        ? SnapshotTimers.of(facts.node())
-            .findings(volume, node, period -> last(period, context, facts))
-        : List.of();
+    if (!context.activeOn(volume).contains(node) || !isDeclaredOn(node)) {
+      return List.of();
+    }
+    SnapshotTimers timers = SnapshotTimers.of(facts.node());
+    return resources().stream().allMatch(resource -> isPrimary(resource, node, context))
+        ? timers.findings(volume, node, period -> last(period, context, facts))
+        : timers.failures(volume, node);
+  }
+
+  private static boolean isPrimary(Layer resource, NodeName node, Context context) {
+    return context.engines().of(resource).states(context).stream()
+        .anyMatch(
+            state ->
+                state.layer().equals(resource.name())
+                    && state.node().equals(node)
+                    && state.isInUse());
   }
 
   private Optional<Instant> last(Period period, Context context, LvmFacts facts) {
@@ -107,8 +140,8 @@ record ThinSchedule(Layer.ThinVolume volume, Cluster cluster) {
   /**
    * The summary for the status: {@code snapshots every 1h, 24 kept, latest 2026-11-27T09:00:00Z}.
    */
-  Optional<String> inWords(Context context, LvmFacts facts) {
-    if (!isDeclared()) {
+  Optional<String> inWords(NodeName node, Context context, LvmFacts facts) {
+    if (!isDeclaredOn(node)) {
       return Optional.empty();
     }
     Optional<Instant> last =
@@ -128,11 +161,12 @@ record ThinSchedule(Layer.ThinVolume volume, Cluster cluster) {
 
   private static final String BEGIN =
       """
-      # sh thin-snapshots.sh CLUSTER GROUP VOLUME POOL MOST EVERY:SECONDS:KEEP...
+      # sh thin-snapshots.sh CLUSTER GROUP VOLUME POOL MOST [below RESOURCE]... EVERY:SECONDS:KEEP...
       # Run by the units cairn-snapshots-VOLUME.service. Takes the snapshots that are due, where the pool
       # is less than MOST percent full, and deletes the oldest of each schedule beyond KEEP.
-      cluster=$1 group=$2 volume=$3 pool=$4 most=$5
+      cluster=$1 group=$2 volume=$3 pool=$4 most=$5 resources='' owner=''
       shift 5
+      while [ "$1" = below ]; do resources=${resources:+$resources }$2 owner=$(uname -n)-; shift 2; done
       """;
 
   private static final String FUNCTIONS =

@@ -321,11 +321,6 @@ public record VolumeSnapshots(Layer volume, NodeName node, Context context) {
         observed(volume.name().text())
             .flatMap(origin -> observed(snapshot).map(there -> SnapshotCowSize.of(there, origin)))
             .orElse(new SnapshotCowSize.Whole());
-    Optional<String> schedule =
-        all().stream()
-            .filter(each -> each.name().equals(name))
-            .flatMap(each -> each.schedule().stream())
-            .findFirst();
     String merge =
         """
         taken=$(LVM_SUPPRESS_FD_WARNINGS=1 lvs --noheadings --options lv_tags -- %1$s | tr , '\\n' | sed -n 's/^ *%2$s//p')
@@ -348,7 +343,7 @@ public record VolumeSnapshots(Layer volume, NodeName node, Context context) {
         .guard(guards().isClosed(snapshot))
         .guard(has(keep) ? guards().isSnapshot(nameOf(keep)) : guards().hasNo(nameOf(keep)))
         .runs(
-            Command.script(keeping + merge + create(snapshot, "$taken", schedule, cowSize)),
+            Command.script(keeping + merge + create(snapshot, "$taken", name.schedule(), cowSize)),
             Command.SETTLE)
         .check(guards().isOurs(volume.name().text(), type()))
         .check(guards().isSnapshot(snapshot))
@@ -409,7 +404,7 @@ public record VolumeSnapshots(Layer volume, NodeName node, Context context) {
                     + create(
                         nameOf(name),
                         taken.orElse(SnapshotTags.NOW),
-                        Optional.empty(),
+                        name.schedule(),
                         retakeCowSize())))
         .check(guards().isSnapshot(nameOf(name)))
         .build();

@@ -1,6 +1,8 @@
 package io.cairn.engine.snapshot;
 
+import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.SnapshotSchedule;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -33,6 +35,19 @@ public record SnapshotName(String text) implements Comparable<SnapshotName> {
    */
   public boolean isOfSchedule() {
     return text.startsWith(SCHEDULED);
+  }
+
+  /** The period of the snapshot's schedule, as in {@code 1h}; empty for a manual snapshot. */
+  public Optional<String> schedule() {
+    return isOfSchedule() ? Optional.of(text.split("-", -1)[1]) : Optional.empty();
+  }
+
+  /**
+   * Whether that node has taken the snapshot of its own DRBD replica, by a schedule: {@code
+   * every-1h-node1-20261127T090000Z}.
+   */
+  public boolean isOfReplicaOn(NodeName node) {
+    return text.matches(SCHEDULED + "[^-]+-" + Pattern.quote(node.text()) + "-[0-9]{8}T[0-9]{6}Z");
   }
 
   /** The name prefix of one schedule; the time follows, in UTC. */

@@ -13,6 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The script that takes and deletes snapshots on a node, against an LVM that keeps a table. */
 class ThinSnapshotsScriptTest {
@@ -139,6 +141,44 @@ class ThinSnapshotsScriptTest {
                 + " data.every-1h-20261127T092000Z --addtag cairn:erp --addtag cairn-snapshot"
                 + " --addtag cairn-schedule:1h --addtag cairn-taken:2026-11-27T09:20:00Z --"
                 + " vg0/data");
+  }
+
+  /** The role and the disk state of the lower resource, and of the stacked one. */
+  @ParameterizedTest
+  @CsvSource({
+    "Primary/Unknown, UpToDate/DUnknown, Primary/Secondary, UpToDate/Inconsistent, true",
+    "Secondary/Primary, UpToDate/UpToDate, Unconfigured, '', true",
+    "Secondary/Primary, Inconsistent/UpToDate, Unconfigured, '', false",
+    "Secondary/Unknown, UpToDate/DUnknown, Unconfigured, '', false",
+    "Secondary/Secondary, UpToDate/UpToDate, Unconfigured, '', false",
+    "Primary/Secondary, Diskless/UpToDate, Primary/Secondary, UpToDate/UpToDate, false",
+    "Primary/Secondary, UpToDate/UpToDate, Secondary/Primary, Inconsistent/UpToDate, false"
+  })
+  void takesAndPrunesOnlyWhileTheReplicaIsCurrent(
+      String role, String disk, String upperRole, String upperDisk, boolean isTaken)
+      throws Exception {
+    tool("uname", "echo n1");
+    tool(
+        "drbdadm",
+        "case $* in 'role r0') echo %s ;; 'dstate r0') echo %s ;; role*) echo %s ;; dstate*) echo %s ;; esac"
+            .formatted(role, disk, upperRole, upperDisk));
+    row("data.every-1h-n1-20261127T080000Z", TAGS, "-");
+
+    assertThat(run("below", "r0", "below", "r1", "1h:3600:1").exit()).isZero();
+    assertThat(names())
+        .containsExactly(
+            "pool", "data", "data.every-1h-n1-20261127T" + (isTaken ? "092000Z" : "080000Z"));
+  }
+
+  @Test
+  void discardsASnapshotThatAResyncMayHaveTorn() throws Exception {
+    tool(
+        "drbdadm",
+        "case $1 in role) echo Secondary/Primary ;; dstate) echo UpToDate/UpToDate ;; *) wc -l < @/table ;; esac");
+
+    assertThat(run("below", "r0", "1h:3600:1").exit()).isZero();
+    assertThat(ran()).hasSize(2);
+    assertThat(names()).containsExactly("pool", "data");
   }
 
   @Test

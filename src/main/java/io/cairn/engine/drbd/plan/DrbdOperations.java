@@ -203,9 +203,24 @@ public record DrbdOperations(ResourceView view, Context context) {
         .build();
   }
 
+  /** Makes that replica of a resource that is down the target of a full resync. */
+  public Step invalidate(NodeName node, NodeName source) {
+    return Step.layer(view.name(), "invalidate", node)
+        .says(
+            "Recreate the metadata, for a full resync from " + source,
+            "only " + source + " has the snapshot; the resync transfers the blocks that differ")
+        .mark(PlanSymbol.CHANGE)
+        .effect(Effect.DISRUPTIVE)
+        .guard(view.guards().isDown())
+        .guard(view.guards().isBackedBy(context.deviceBelow(view.declared(), node)))
+        .runs(DrbdCommands.renewMetadata(view.name()))
+        .check(view.guards().isJustCreated())
+        .build();
+  }
+
   /**
-   * All replicas must have rolled back: one that did not could have the same generation as the
-   * rest.
+   * All replicas must be rolled back or invalidated: one that is not could have the same generation
+   * as the rest.
    */
   public List<Step> allowUp() {
     return view.everywhere().stream()
