@@ -30,6 +30,7 @@ record OmissionRules(NodeName node, Context context) {
                         unit ->
                             splitGroup(unit)
                                 .or(() -> movedStorage(unit))
+                                .or(() -> secondPrimary(unit))
                                 .or(() -> successor(unit))
                                 .stream()))
             .toList();
@@ -85,6 +86,24 @@ record OmissionRules(NodeName node, Context context) {
                     "Its storage is declared over "
                         + resource.name()
                         + " now, and its unit would have to change too."));
+  }
+
+  /** The target would start the layer on both nodes, which only GFS2, with its DLM, survives. */
+  private Optional<Finding> secondPrimary(InstalledUnit omitted) {
+    Cluster cluster = context.cluster();
+    return cluster.bottomUpOn(node).stream()
+        .filter(layer -> layer instanceof Layer.Drbd resource && resource.isShared())
+        .filter(
+            resource -> omitted.requires().contains(Units.active(resource, cluster).orElseThrow()))
+        .filter(_ -> !omitted.requires().contains("dlm.service"))
+        .findFirst()
+        .map(
+            resource ->
+                OmittedLayers.refusal(
+                    node,
+                    omitted,
+                    resource.name()
+                        + " is declared with two primaries, and two nodes would corrupt the layer."));
   }
 
   private List<String> group(Layer.Drbd resource) {
