@@ -297,9 +297,12 @@ final class FileSystemPlanner {
             .says("Mount " + layer.name() + " at " + layer.mount(), why);
     guards.isTheOneMeant().forEach(step::guard);
     if (context.cluster().isShared(layer)) {
-      // the first node creates the file system, and its lock manager needs all nodes
+      // the first node creates the file system, and its lock manager needs all nodes, and fencing
       step.needs(Condition.ready(layer.name(), first(layer, context)));
-      context.cluster().nodesOf(layer).forEach(each -> step.needs(Condition.member(each)));
+      context
+          .cluster()
+          .nodesOf(layer)
+          .forEach(each -> step.needs(Condition.member(each), NodeCondition.BMCS.on(each)));
     }
     return step.guard(guards.isOurs())
         .runs(FileSystemCommands.start(layer))

@@ -74,6 +74,8 @@ public final class PrimaryPlacement {
    */
   private Step promoteToo(ResourceView.OnNode on) {
     return promotion(view, on.node(), "both nodes are to be primary")
+        // a running resource gets allow-two-primaries from those steps
+        .needs(view.nodes().stream().map(each -> DrbdPlanner.up(view.name(), each)).toList())
         .runs(view.waits().sync())
         .runs(view.guards().isConnected().test(), view.guards().isUpToDateHere().test())
         .runs(mayBeStale(on) ? List.of(view.guards().hasPeerWithDisk().test()) : List.of())
