@@ -182,6 +182,7 @@ public enum Code implements MessageCode {
   FS_SHUT_DOWN("FS-15", POSSIBLE, "File system has shut down"),
   FS_FULL("FS-16", POSSIBLE, "File system is full"),
   FS_XFS_CORRUPTION("FS-17", POSSIBLE, "XFS has detected corruption"),
+  FS_DLM_CANNOT_FENCE("FS-18", UNCERTAIN, "DLM cannot confirm a fencing"),
 
   FW_NO_ADDRESS("FW-01", POSSIBLE, "Node without an address"),
   FW_FORWARDED_PORTS("FW-02", POSSIBLE, "Forwarded ports bypass the firewall"),

@@ -82,7 +82,11 @@ public final class FileSystemEngine
   private static Stream<Step> plan(NodeName node, Context context, FileSystemFacts facts) {
     return Stream.concat(
         FileSystemProbes.on(context.cluster(), node).stream()
-            .flatMap(layer -> new FileSystemPlanner(layer, node, context, facts).steps().stream()),
+            .flatMap(
+                layer ->
+                    Stream.concat(
+                        new DlmFenceLibrary(layer, node).step(facts.node()).stream(),
+                        new FileSystemPlanner(layer, node, context, facts).steps().stream())),
         new FstrimTimer(node, context.cluster()).step(facts.node()).stream());
   }
 
@@ -202,7 +206,11 @@ public final class FileSystemEngine
 
   private static Stream<Finding> check(NodeName node, Context context, FileSystemFacts facts) {
     return FileSystemProbes.on(context.cluster(), node).stream()
-        .flatMap(layer -> FileSystemRules.of(layer, node, context, facts).stream());
+        .flatMap(
+            layer ->
+                Stream.concat(
+                    FileSystemRules.of(layer, node, context, facts).stream(),
+                    new DlmFenceLibrary(layer, node).finding(facts.node()).stream()));
   }
 
   static String unitPath(Layer.FileSystem layer) {

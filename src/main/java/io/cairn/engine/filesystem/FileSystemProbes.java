@@ -37,6 +37,10 @@ final class FileSystemProbes {
         probes.add(BlankDevice.probe(Probe.pathBelow(layer, node, cluster)));
         probes.add(FileSystemCommands.begun(layer).probe());
       }
+      new DlmFenceLibrary(layer, node)
+          .probe()
+          .filter(it -> !probes.contains(it))
+          .ifPresent(probes::add);
       if (layer.format() == FileSystemFormat.BTRFS) {
         String path = Shell.quote(layer.mount());
         probes.add(

@@ -78,8 +78,12 @@ final class FileSystemStates {
     crowded.ifPresent(wrong::add);
     List<Finding> snapshots = SnapshotTimers.of(facts.node()).failures(layer, node);
     wrong.addAll(snapshots);
+    Optional<Finding> unfenced = new DlmFenceLibrary(layer, node).finding(facts.node());
+    unfenced.ifPresent(wrong::add);
     Health healthy =
-        damage.isEmpty() && snapshots.isEmpty() && crowded.isEmpty() ? Health.OK : Health.DEGRADED;
+        damage.isEmpty() && snapshots.isEmpty() && crowded.isEmpty() && unfenced.isEmpty()
+            ? Health.OK
+            : Health.DEGRADED;
     return new LayerState(
         layer.name(),
         node,
