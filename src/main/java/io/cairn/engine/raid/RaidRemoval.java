@@ -27,7 +27,7 @@ final class RaidRemoval {
           """
           %s
           [ $# = 0 ] || { echo "$1 lacks one, which may be this array; find that device ('pvs' shows its UUID), or assemble the array"; exit 1; }"""
-              .formatted(groups("vgs", "vg_missing_pv_count>0")));
+              .formatted(rows("vgs", "vg_name", "vg_missing_pv_count>0")));
 
   private final RaidView view;
   private final Context context;
@@ -125,23 +125,27 @@ final class RaidRemoval {
     return Guard.that(
         view.device() + " is not one of several physical volumes of a volume group",
         """
-        numbers=$(stat --dereference --format 'pv_major=%%Hr && pv_minor=%%Lr' -- %s) || exit
+        numbers=$(stat --dereference --format %%Hr:%%Lr -- %s) || exit
         %s
-        [ $# = 0 ] || { echo "the array belongs to $1; remove it from that group with vgreduce"; exit 1; }"""
-            .formatted(Shell.quote(view.device().text()), groups("pvs", "$numbers && pv_count>1")));
+        for row; do
+          [ "${row%%:*}" != "$numbers" ] || { echo "the array belongs to ${row##*:}; remove it from that group with vgreduce"; exit 1; }
+        done"""
+            .formatted(
+                Shell.quote(view.device().text()),
+                rows("pvs", "pv_major,pv_minor,vg_name", "pv_count>1")));
   }
 
   /**
-   * Sets {@code $1}, ... to the selected volume groups, or fails if LVM is installed and does not
-   * answer. A selection without a match succeeds, whereas a named device that is no physical volume
-   * fails (lvmreport(7), "Selection").
+   * Sets {@code $1}, ... to the selected rows, or fails if LVM is installed and does not answer. A
+   * selection without a match succeeds, whereas a named device that is no physical volume fails.
+   * Before 2.03.22, a selection by pv_major never matches (lvm2 commit 0e9fe272b).
    */
-  private static String groups(String report, String selection) {
+  private static String rows(String report, String fields, String selection) {
     return """
-        groups=
-        ! command -v %1$s > /dev/null || groups=$(LVM_SUPPRESS_FD_WARNINGS=1 %1$s --noheadings --options vg_name --select "%2$s") || exit
-        set -- $groups"""
-        .formatted(report, selection);
+        rows=
+        ! command -v %1$s > /dev/null || rows=$(LVM_SUPPRESS_FD_WARNINGS=1 %1$s --noheadings --separator : --options %2$s --select '%3$s') || exit
+        set -- $rows"""
+        .formatted(report, fields, selection);
   }
 
   // the signature in the data area is already wiped, but the remains at the start would block the

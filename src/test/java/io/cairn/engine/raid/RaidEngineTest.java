@@ -557,6 +557,32 @@ class RaidEngineTest {
         "raid/destroy.txt", Stack.text(ENGINE.destroy(named.layer("hdd"), named.context())));
   }
 
+  /** /dev/null has the numbers 1:3. */
+  @Test
+  void anArrayStaysInAGroupWithFurtherDevices(@TempDir Path scratch) {
+    Stack named = built().destroying("hdd");
+    String guard =
+        ENGINE
+            .destroy(named.layer("hdd"), named.context())
+            .getFirst()
+            .guards()
+            .getLast()
+            .test()
+            .toShell();
+    String script =
+        """
+        mkdir -p /dev/disk/by-id
+        ln -s /dev/null /dev/disk/by-id/md-name-n1:hdd
+        pvs() { printf '  %%s\\n' 1:30:other %s; }
+        %s""";
+    ScratchRoot root = new ScratchRoot(scratch);
+
+    assertThat(root.run(script.formatted("1:3:vg0", guard)))
+        .contains("belongs to vg0")
+        .endsWith("exit 1");
+    assertThat(root.run(script.formatted("11:3:vg0", guard))).isEmpty();
+  }
+
   /** The real LVM, which fails on a syntax error in lvm.conf. */
   @Test
   void destroysNothingWhileLvmDoesNotAnswer(@TempDir Path scratch) {
