@@ -53,15 +53,10 @@ public record OmittedLayers(List<InstalledUnit> units) {
    * unit.
    */
   private static boolean supersedes(Layer layer, InstalledUnit unit, NodeName node) {
-    return (layer instanceof Layer.FileSystem && mounts(unit, layer.name().text()))
+    return (layer instanceof Layer.FileSystem && unit.mounts(layer.name().text()))
         || (layer instanceof Layer.Address ip
             && unit.description()
                 .equals("Address " + ip.sites().addressOn(node).address() + " (Cairn)"));
-  }
-
-  /** Only the description of a mount unit names its layer. */
-  private static boolean mounts(InstalledUnit unit, String fileSystem) {
-    return unit.description().equals("File system " + fileSystem + " (Cairn)");
   }
 
   /** None if the node did not answer. */
@@ -126,7 +121,7 @@ public record OmittedLayers(List<InstalledUnit> units) {
   }
 
   public boolean hasFileSystem(String name) {
-    return units.stream().anyMatch(unit -> mounts(unit, name));
+    return units.stream().anyMatch(unit -> unit.mounts(name));
   }
 
   public boolean hasResource(String name) {

@@ -1,6 +1,8 @@
 package io.cairn.operate;
 
 import io.cairn.engine.Context;
+import io.cairn.engine.OmittedLayers;
+import io.cairn.engine.OmittedUser;
 import io.cairn.engine.Workload;
 import io.cairn.engine.lvm.VolumeSnapshots;
 import io.cairn.graph.Below;
@@ -149,6 +151,12 @@ sealed interface SnapshotTarget {
       if (above instanceof Layer.Drbd resource) {
         return replicas(resource, cluster);
       }
+    }
+    Optional<OmittedUser> omitted = OmittedUser.resourceOver(volume, context);
+    if (omitted.isPresent()) {
+      return new Nothing(
+          omitted.get().sentence() + " by a resource that is not in the cluster file.",
+          OmittedLayers.CORRECTION);
     }
     SequencedMap<NodeName, Layer> byNode = new LinkedHashMap<>();
     cluster

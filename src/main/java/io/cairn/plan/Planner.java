@@ -7,6 +7,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.Engine;
 import io.cairn.engine.HandOver;
 import io.cairn.engine.OmittedLayers;
+import io.cairn.engine.OmittedUser;
 import io.cairn.engine.UnansweredProbes;
 import io.cairn.engine.step.Step;
 import java.util.ArrayList;
@@ -69,6 +70,7 @@ public final class Planner {
     return states
         .obstacle(part.plan().steps())
         .or(() -> OmittedLayers.stoppedBy(part.plan().steps(), context))
+        .or(() -> OmittedUser.outgrownBy(part.plan().steps(), context))
         .map(obstacle -> refused(selection, List.of(obstacle), findings))
         .orElseGet(() -> new Result(selection, part, findings));
   }

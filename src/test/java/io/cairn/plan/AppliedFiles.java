@@ -10,6 +10,7 @@ import io.cairn.engine.NotifyMarker;
 import io.cairn.engine.fact.InstalledUnit;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Observed;
+import io.cairn.engine.fact.PreviousNames;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.ManagedFile;
@@ -114,7 +115,15 @@ record AppliedFiles(Map<NodeName, NodeFacts> nodes) {
                   Collectors.toMap(
                       Probe::name,
                       probe -> facts.reply(probe.name()).orElse(new Reply(3, "", ""))));
-      surveys.put(node, new Observed.NodeSurvey.Answered(with(facts, replies)));
+      surveys.put(
+          node,
+          new Observed.NodeSurvey.Answered(
+              new NodeFacts(
+                  facts.system(),
+                  facts.blocks(),
+                  facts.mounts(),
+                  replies,
+                  PreviousNames.on(node, cluster))));
     }
     return Context.of(cluster, new Observed(surveys), ENGINES);
   }

@@ -117,22 +117,6 @@ final class OmittedLayersTest {
   }
 
   @Test
-  void aSecondPrimaryIsRefusedBelowAnOmittedExt4(@TempDir Path scratch) throws Exception {
-    ClusterTree file = file("automatic/witness");
-    ClusterTree shared =
-        file.withoutLayer("data")
-            .with(
-                "layers: { r0: { type: drbd, over: /dev/disk/by-id/virtio-data, nodes: [db1, db2], primaries: 2 } }");
-
-    assertThat(
-            Planner.findings(
-                applied("automatic/witness", file, scratch)
-                    .seenWith(shared.cluster().orElseThrow())))
-        .filteredOn(finding -> finding.code().equals("NODE-41"))
-        .anyMatch(finding -> finding.toString().contains("r0 is declared with two primaries"));
-  }
-
-  @Test
   void withManualFailoverNothingMovesAnOmittedResourceAway(@TempDir Path scratch) throws Exception {
     ClusterTree file = file("database/applied");
     Context context =

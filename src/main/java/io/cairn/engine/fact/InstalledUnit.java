@@ -69,6 +69,11 @@ public record InstalledUnit(
     return facts.read(Units.class, _ -> new Units(UnitFiles.of(facts).units())).all();
   }
 
+  /** Only the description of a mount unit names its layer. */
+  public boolean mounts(String fileSystem) {
+    return description.equals("File system " + fileSystem + " (Cairn)");
+  }
+
   /** As in {@code r0 (a DRBD resource)}. */
   public String words() {
     return layer.orElse(name) + " (" + kind.words + ")";

@@ -2,6 +2,7 @@ package io.cairn.engine.lvm;
 
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
+import io.cairn.engine.OmittedUser;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.SnapshotVolume;
@@ -100,6 +101,10 @@ record ThinSchedule(Layer.ThinVolume volume, Cluster cluster) {
   }
 
   private Optional<Step> declared(NodeName node, Context context) {
+    if (isDeclared() && OmittedUser.resourceOver(volume, context).isPresent()) {
+      // the installed schedule knows that resource
+      return Optional.empty();
+    }
     return isDeclaredOn(node)
         ? units()
             .plan(

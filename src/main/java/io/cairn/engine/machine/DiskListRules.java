@@ -4,6 +4,7 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
+import io.cairn.engine.OmittedUser;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.Layer;
 import io.cairn.graph.VmDisks;
@@ -18,7 +19,9 @@ public record DiskListRules(Layer.Machine vm, Context context) {
   List<Finding> all() {
     return Stream.concat(
             newBootDisk().map(this::bootDiskChanges).stream(),
-            context.cluster().nodesOf(vm).stream().flatMap(this::stillAttached))
+            Stream.concat(
+                context.cluster().nodesOf(vm).stream().flatMap(this::stillAttached),
+                takenFromOmitted()))
         .toList();
   }
 
@@ -60,6 +63,22 @@ public record DiskListRules(Layer.Machine vm, Context context) {
                 context.above(volume, node).stream()
                     .filter(upper -> !upper.equals(vm) && !(upper instanceof Layer.Address))
                     .map(upper -> stillAttached(node, volume, upper)));
+  }
+
+  /** The nodes get the VM's definition before a guard looks at the new disk. */
+  private Stream<Finding> takenFromOmitted() {
+    List<String> definitions =
+        List.of(Hypervisor.of(vm, context.cluster()).path(), new VmPaths(vm).started());
+    return VmDisks.further(vm, context.cluster()).stream()
+        .flatMap(volume -> OmittedUser.of(volume, context).stream())
+        .filter(
+            user ->
+                definitions.stream()
+                    .noneMatch(
+                        path ->
+                            hasFurtherDisk(
+                                context.facts(user.node()).orElseThrow(), path, user.lower())))
+        .map(user -> user.refusal(vm.name() + " would write to the same volume."));
   }
 
   private Finding stillAttached(NodeName node, Layer volume, Layer upper) {

@@ -5,9 +5,11 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.engine.OmittedLayers;
+import io.cairn.engine.OmittedUser;
 import io.cairn.engine.fact.InstalledUnit;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.ComposeApp;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
@@ -21,19 +23,80 @@ import java.util.stream.Stream;
 record OmissionRules(NodeName node, Context context) {
   List<Finding> all() {
     List<InstalledUnit> units = OmittedLayers.on(node, context).units();
-    return units.isEmpty()
-        ? failbackToNewNode()
-        : Stream.concat(
-                Stream.of(report(units)),
-                units.stream()
-                    .flatMap(
-                        unit ->
-                            splitGroup(unit)
-                                .or(() -> movedStorage(unit))
-                                .or(() -> secondPrimary(unit))
-                                .or(() -> successor(unit))
-                                .stream()))
-            .toList();
+    if (units.isEmpty()) {
+      return Stream.concat(failbackToNewNode().stream(), replacedMounts()).toList();
+    }
+    return Stream.of(
+            Stream.of(report(units)),
+            units.stream().flatMap(unit -> harm(unit).stream()),
+            replacedMounts(),
+            exportedVolumes())
+        .flatMap(findings -> findings)
+        .toList();
+  }
+
+  private Optional<Finding> harm(InstalledUnit omitted) {
+    return splitGroup(omitted)
+        .or(() -> movedStorage(omitted))
+        .or(() -> movedMount(omitted))
+        .or(() -> secondPrimary(omitted))
+        .or(() -> successor(omitted));
+  }
+
+  /** The declared layer's unit would overwrite that of the omitted file system. */
+  private Stream<Finding> replacedMounts() {
+    Cluster cluster = context.cluster();
+    return context.facts(node).stream()
+        .flatMap(facts -> InstalledUnit.on(facts).stream())
+        .filter(unit -> unit.kind() == InstalledUnit.Kind.MOUNT && unit.resource().isPresent())
+        .filter(
+            unit ->
+                cluster.bottomUp().stream().noneMatch(layer -> unit.mounts(layer.name().text())))
+        .flatMap(
+            unit ->
+                cluster.bottomUpOn(node).stream()
+                    .filter(layer -> Units.active(layer, cluster).equals(Optional.of(unit.name())))
+                    .filter(
+                        layer ->
+                            !cluster
+                                .mobility(layer)
+                                .resource()
+                                .map(this::group)
+                                .orElse(List.of())
+                                .contains(unit.resource().orElseThrow()))
+                    .map(
+                        layer ->
+                            OmittedLayers.refusal(
+                                node, unit, layer.name() + " is declared with its mount point.")));
+  }
+
+  /** An iSCSI target is the only export that is directly over a block device. */
+  private Stream<Finding> exportedVolumes() {
+    Cluster cluster = context.cluster();
+    return cluster.bottomUpOn(node).stream()
+        .filter(Layer.Export.class::isInstance)
+        .flatMap(export -> cluster.lowerLayers(export).stream())
+        .flatMap(lower -> OmittedUser.of(lower, context).stream())
+        .filter(user -> user.node().equals(node))
+        .map(user -> user.refusal("An iSCSI initiator would write to the same device."));
+  }
+
+  /** A file system with a new mount point has a new unit. */
+  private Optional<Finding> movedMount(InstalledUnit omitted) {
+    Cluster cluster = context.cluster();
+    return omitted.requires().stream()
+        .filter(unit -> unit.endsWith(".mount") && !OmittedLayers.on(node, context).hasUnit(unit))
+        .filter(
+            unit ->
+                cluster.bottomUpOn(node).stream()
+                    .noneMatch(layer -> Units.active(layer, cluster).equals(Optional.of(unit))))
+        .findFirst()
+        .map(
+            unit ->
+                OmittedLayers.refusal(
+                    node,
+                    omitted,
+                    "The layer needs " + unit + ", whose mount point is not declared any more."));
   }
 
   /** The nodes' own comparison before a failback has no check for a layer that a node never had. */
@@ -113,8 +176,8 @@ record OmissionRules(NodeName node, Context context) {
   }
 
   /**
-   * A VM's unit does not name its disk, nor a service's its layer: a new one on the same storage
-   * may be the same.
+   * A VM's unit does not name its disk, nor an application's its data: a new one on the same
+   * storage may be the same.
    */
   private Optional<Finding> successor(InstalledUnit omitted) {
     Cluster cluster = context.cluster();
@@ -126,6 +189,7 @@ record OmissionRules(NodeName node, Context context) {
         .filter(
             layer ->
                 (omitted.kind() == InstalledUnit.Kind.VM && layer instanceof Layer.Machine)
+                    || (omitted.kind() == InstalledUnit.Kind.COMPOSE && layer instanceof ComposeApp)
                     || (omitted.kind() == InstalledUnit.Kind.SERVICE
                         && layer instanceof Layer.Service))
         .filter(layer -> !installed.contains(Units.active(layer, cluster).orElseThrow()))

@@ -42,7 +42,7 @@ record OmittedResourceRules(Context context, Members members) {
     return members.nodes().stream()
         .flatMap(
             node ->
-                activeOn(node)
+                OmittedLayers.activeOn(node, context)
                     .filter(unit -> !OmittedUnitReport.on(node, context).has(Fault.UNSYNCED, unit))
                     .filter(unit -> !seen.isUnmanaged(id(unit)))
                     .flatMap(unit -> noFailover(unit, node).stream()));
@@ -53,7 +53,7 @@ record OmittedResourceRules(Context context, Members members) {
     return SimulatedFailure.of(node, context)
         .flatMap(
             failure ->
-                activeOn(node)
+                OmittedLayers.activeOn(node, context)
                     .filter(unit -> failure.strands(id(unit)))
                     .findFirst()
                     .map(
@@ -64,10 +64,13 @@ record OmittedResourceRules(Context context, Members members) {
                                 .formatted(unit.words(), node)));
   }
 
-  /** Of a group of resources, only one is in the CIB. */
-  private Stream<InstalledUnit> activeOn(NodeName node) {
-    return OmittedLayers.activeOn(node, context)
-        .filter(unit -> PacemakerFacts.of(context.facts(node).orElseThrow()).has(id(unit)));
+  /** False also on a node without Pacemaker, and for a stacked resource. */
+  static boolean isInCib(InstalledUnit resource, NodeName node, Context context) {
+    return context
+        .facts(node)
+        .map(PacemakerFacts::of)
+        .filter(it -> it.has(id(resource)))
+        .isPresent();
   }
 
   private static String id(InstalledUnit resource) {

@@ -128,13 +128,19 @@ public final class PacemakerOperations {
 
   /** Why an omitted resource would not leave that node for another one, if it were evacuated. */
   public static Optional<String> whyOmittedResourceStays(NodeName node, Context context) {
-    if (context.cluster().failover() == Failover.MANUAL) {
-      return OmittedLayers.activeOn(node, context)
-          .findFirst()
-          .map(unit -> "%s would stay active on %s".formatted(unit.words(), node));
-    }
-    return Members.of(context.cluster())
-        .flatMap(members -> new OmittedResourceRules(context, members).standbyObstacle(node));
+    return OmittedLayers.activeOn(node, context)
+        .filter(
+            unit ->
+                context.cluster().failover() == Failover.MANUAL
+                    || !OmittedResourceRules.isInCib(unit, node, context))
+        .findFirst()
+        .map(unit -> "%s would stay active on %s".formatted(unit.words(), node))
+        .or(
+            () ->
+                Members.of(context.cluster())
+                    .flatMap(
+                        members ->
+                            new OmittedResourceRules(context, members).standbyObstacle(node)));
   }
 
   /** Whether that node runs Pacemaker with scripts of another version, which 'apply' updates. */

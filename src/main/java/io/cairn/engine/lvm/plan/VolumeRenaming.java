@@ -5,6 +5,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.BlockConsumer;
 import io.cairn.engine.Context;
+import io.cairn.engine.OmittedUser;
 import io.cairn.engine.lvm.command.LvmGuards;
 import io.cairn.engine.lvm.state.AttachedCache;
 import io.cairn.engine.lvm.state.Lv;
@@ -102,7 +103,14 @@ public record VolumeRenaming(VgLayers layers, NodeName node, Context context, Lv
                 AttachedCache.of(there, facts)
                     .map(_ -> cached(was))
                     .or(() -> namedLike(was))
-                    .or(() -> held(layer, was)));
+                    .or(() -> held(layer, was))
+                    .or(() -> belowOmitted(layer)));
+  }
+
+  private Optional<Finding> belowOmitted(Layer layer) {
+    return OmittedUser.of(layer, context)
+        .filter(_ -> context.cluster().above(layer).isEmpty())
+        .map(user -> user.refusal("The layer above would not find the renamed volume."));
   }
 
   private Optional<Finding> namedLike(LayerName was) {
