@@ -1,6 +1,6 @@
 ## The LVM functions of thin-snapshots.sh, which is installed on the nodes.
 ## SnapshotScript adds the arguments before them and the schedule after them.
-## Inputs: cluster group most now owner pool resources stamp volume (the rest of the script sets them)
+## Inputs: cluster group most now owner pool resources stamp status volume (the rest of the script sets them)
 # shellcheck disable=SC2015 # C is meant to run when A or B fails
 export LVM_SUPPRESS_FD_WARNINGS=1
 
