@@ -9,7 +9,6 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.NodeState;
-import io.cairn.engine.ScratchRoot;
 import io.cairn.engine.Stack;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
@@ -19,20 +18,17 @@ import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Reply;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Arrays of two disks on n1, from blank disks to their destruction. */
 class RaidEngineTest {
   private static final RaidEngine ENGINE = new RaidEngine();
-  private static final String A = "/dev/disk/by-id/virtio-hdd1";
-  private static final String B = "/dev/disk/by-id/virtio-hdd2";
+  static final String A = "/dev/disk/by-id/virtio-hdd1";
+  static final String B = "/dev/disk/by-id/virtio-hdd2";
   private static final String LAYERS =
       """
       hdd: { type: raid1, over: [%s, %s], nodes: [n1] }
@@ -256,7 +252,7 @@ class RaidEngineTest {
         .contains(A + " holds no data", B + " holds no data");
   }
 
-  private static Stack halfWiped() {
+  static Stack halfWiped() {
     Stack stack = with("", members("exit 2\n", superblock(UUID)), ENTRY);
     stack.node("n1").reply("begins:" + A, new Reply(1, "", ""));
     return stack;
@@ -547,67 +543,6 @@ class RaidEngineTest {
             ENTRY);
     assertThat(state(inactive).health()).isEqualTo(Health.FAILED);
     assertThat(codes(inactive)).containsExactly("RAID-04");
-  }
-
-  @Test
-  void destroysOnlyWhatWasNamed() {
-    assertThat(ENGINE.destroy(built().layer("hdd"), built().context())).isEmpty();
-    Stack named = built().destroying("hdd");
-    Golden.check(
-        "raid/destroy.txt", Stack.text(ENGINE.destroy(named.layer("hdd"), named.context())));
-  }
-
-  /** /dev/null has the numbers 1:3. */
-  @Test
-  void anArrayStaysInAGroupWithFurtherDevices(@TempDir Path scratch) {
-    Stack named = built().destroying("hdd");
-    String guard =
-        ENGINE
-            .destroy(named.layer("hdd"), named.context())
-            .getFirst()
-            .guards()
-            .getLast()
-            .test()
-            .toShell();
-    String script =
-        """
-        mkdir -p /dev/disk/by-id
-        ln -s /dev/null /dev/disk/by-id/md-name-n1:hdd
-        pvs() { printf '  %%s\\n' 1:30:other %s; }
-        %s""";
-    ScratchRoot root = new ScratchRoot(scratch);
-
-    assertThat(root.run(script.formatted("1:3:vg0", guard)))
-        .contains("belongs to vg0")
-        .endsWith("exit 1");
-    assertThat(root.run(script.formatted("11:3:vg0", guard))).isEmpty();
-  }
-
-  /** The real LVM, which fails on a syntax error in lvm.conf. */
-  @Test
-  void destroysNothingWhileLvmDoesNotAnswer(@TempDir Path scratch) {
-    Stack interrupted = halfWiped().destroying("hdd");
-    interrupted.node("n1").file("/var/lib/cairn/raid/hdd.wiping", A + "\n" + B + "\n");
-    ScratchRoot root = new ScratchRoot(scratch);
-    String guard =
-        """
-        mkdir -p /dev/disk/by-id /etc/lvm /run/lock /sys
-        ln -s /dev/null /dev/disk/by-id/md-name-n1:hdd
-        echo '%s' > /etc/lvm/lvm.conf
-        (set +eu; %s) 2> /dev/null""";
-
-    assertThat(
-            Stream.of(built().destroying("hdd"), interrupted)
-                .flatMap(stack -> ENGINE.destroy(stack.layer("hdd"), stack.context()).stream())
-                .flatMap(step -> step.guards().stream())
-                .filter(each -> each.what().contains("volume group"))
-                .map(each -> each.test().toShell()))
-        .hasSize(2)
-        .allSatisfy(
-            test -> {
-              assertThat(root.run(guard.formatted("devices {}", test))).isEmpty();
-              assertThat(root.run(guard.formatted("devices {", test))).startsWith("exit ");
-            });
   }
 
   @Test
