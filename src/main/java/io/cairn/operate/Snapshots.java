@@ -185,6 +185,7 @@ public final class Snapshots {
         set.origins(name).stream().filter(volume -> !set.isBack(volume, name)).toList();
     return (toGo.isEmpty() ? Optional.<Answer>empty() : unknown(layer, name))
         .or(() -> obstacle(toGo.stream(), volume -> volume.toRollBack(name)))
+        .or(() -> set.isUncoordinated(name))
         .or(() -> set.isActiveElsewhere(name))
         .or(() -> set.cannotKeep(name))
         .or(set::cannotStop)

@@ -125,6 +125,17 @@ record VolumeRestore(SnapshotTarget.Volumes volumes, Context context) {
         .toList();
   }
 
+  /** A schedule that did not know the resource has given one name to different moments. */
+  Optional<Answer> isUncoordinated(SnapshotName name) {
+    return !volumes.resources().isEmpty() && name.isOfSchedule() && owner(name).isEmpty()
+        ? Optional.of(
+            new Refusal(
+                name
+                    + " was taken while the resource was not in the cluster file, so its replicas may differ.",
+                "Restore another snapshot."))
+        : Optional.empty();
+  }
+
   /** Refuses unless the replicas that are resynced can keep their current state. */
   Optional<Answer> cannotKeep(SnapshotName name) {
     SnapshotName keep = keep();

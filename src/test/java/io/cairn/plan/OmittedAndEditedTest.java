@@ -48,6 +48,7 @@ final class OmittedAndEditedTest {
           automatic/witness | data | r0: { type: drbd, over: /dev/disk/by-id/virtio-data, nodes: [db1, db2], primaries: 2 } | two primaries
           growth/applied | homelv | new: { type: lv, over: data, size: 128M, was: homelv } | renamed volume
           growth/applied | r0 | other: { type: ext4, over: /dev/disk/by-id/virtio-x, nodes: [right], mount: /srv/home } | with its mount point
+          machine/applied | r0 | disk: { type: thin, over: pool, size: 10G, snapshots: { every: 1h, keep: 2 } } | snapshots are not taken
           database/applied | db | data: { type: ext4, over: r0, mount: /srv/other } | not declared any more
           vps/with-snapshots | shopdata | lun0: { type: iscsi, over: [shopdisk, ip], initiators: ["iqn.2026-01.com.example:host1"] } | iSCSI initiator
           vps/with-snapshots | shopdata | boot: { type: thin, over: vps, size: 4G }, vm: { type: kvm, over: [boot, shopdisk], image: debian/13 } | vm would write

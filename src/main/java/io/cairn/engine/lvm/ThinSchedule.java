@@ -120,6 +120,16 @@ record ThinSchedule(Layer.ThinVolume volume, Cluster cluster) {
     if (!context.activeOn(volume).contains(node) || !isDeclaredOn(node)) {
       return List.of();
     }
+    Optional<OmittedUser> omitted = OmittedUser.resourceOver(volume, context);
+    if (omitted.isPresent()
+        && omitted.get().node().equals(node)
+        && !units().runsSchedules(facts.node())) {
+      return List.of(
+          omitted
+              .get()
+              .refusal(
+                  "The declared snapshots are not taken, and their schedule must know the resource."));
+    }
     SnapshotTimers timers = SnapshotTimers.of(facts.node());
     return resources().stream().allMatch(resource -> isPrimary(resource, node, context))
         ? timers.findings(volume, node, period -> last(period, context, facts))

@@ -132,11 +132,24 @@ public record SnapshotUnits(
     List<String> command = new ArrayList<>();
     command.add(script.path());
     command.addAll(arguments);
-    for (SnapshotSchedule schedule : layer.snapshots()) {
-      command.add(
-          schedule.period() + ":" + schedule.period().length().toSeconds() + ":" + schedule.keep());
-    }
+    command.addAll(schedules());
     return command;
+  }
+
+  private List<String> schedules() {
+    return layer.snapshots().stream()
+        .map(each -> each.period() + ":" + each.period().length().toSeconds() + ":" + each.keep())
+        .toList();
+  }
+
+  /** Whether the node runs the declared schedules, whatever the script's other arguments are. */
+  public boolean runsSchedules(NodeFacts facts) {
+    return SnapshotTimers.of(facts).isRunning(layer.name())
+        && facts
+            .file(Units.path(service(layer.name())))
+            .found()
+            .filter(text -> text.contains(" " + Shell.join(schedules()) + "\n"))
+            .isPresent();
   }
 
   /** The layer's schedules, in words. */
