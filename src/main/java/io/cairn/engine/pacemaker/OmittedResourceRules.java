@@ -44,7 +44,7 @@ record OmittedResourceRules(Context context, Members members) {
             node ->
                 OmittedLayers.activeOn(node, context)
                     .filter(unit -> !OmittedUnitReport.on(node, context).has(Fault.UNSYNCED, unit))
-                    .filter(unit -> !seen.isUnmanaged(id(unit)))
+                    .filter(unit -> seen.has(id(unit)) && !seen.isUnmanaged(id(unit)))
                     .flatMap(unit -> noFailover(unit, node).stream()));
   }
 
