@@ -3,6 +3,7 @@ package io.cairn.protect;
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.DeclaredResources;
+import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.snapshot.SnapshotTags;
@@ -89,7 +90,7 @@ record ProtectedStack(
 
   /** The directory on the source with the former settings, and the markers of the stages. */
   String record() {
-    return "/var/lib/cairn/protect/" + name();
+    return DrbdPaths.protection(name());
   }
 
   String fstabPrefix() {

@@ -8,6 +8,7 @@ import io.cairn.engine.HandOver;
 import io.cairn.engine.Health;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.drbd.plan.ResourceView;
+import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
@@ -94,7 +95,31 @@ public final class ProtectionEngine implements HandOver {
 
   @Override
   public List<Finding> check(Context context) {
-    return isPending(context) ? new ProtectionRules(stack(context), context).findings() : List.of();
+    return isPending(context)
+        ? new ProtectionRules(stack(context), context).findings()
+        : withoutKey(context);
+  }
+
+  /** An ordinary plan would connect and mount a resource whose switch has to begin again. */
+  private static List<Finding> withoutKey(Context context) {
+    Cluster cluster = context.cluster();
+    return DeclaredResources.all(cluster).stream()
+        .filter(resource -> !cluster.protects().equals(Optional.of(resource.name())))
+        .filter(
+            resource ->
+                cluster.nodesOf(resource).stream()
+                    .anyMatch(node -> ProtectionStage.isPending(resource.name(), node, context)))
+        .map(
+            resource ->
+                Finding.error(Code.PROTECT_UNFINISHED)
+                    .at(Location.of(resource.name()))
+                    .saw(
+                        "an interrupted protection",
+                        "'protect: " + resource.name() + "' in the cluster file")
+                    .because(
+                        "Without that key, a plan could harm the only copy of the data.",
+                        "Put the key back. Then finish with 'cairn apply', or go back with 'cairn protect --undo'."))
+        .toList();
   }
 
   @Override

@@ -2,8 +2,11 @@ package io.cairn.protect;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.plan.ResourceView;
+import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
+import io.cairn.graph.name.LayerName;
+import io.cairn.graph.name.NodeName;
 import io.cairn.proposal.MountInspection;
 import io.cairn.shell.Reply;
 import io.cairn.shell.Shell;
@@ -100,6 +103,16 @@ enum ProtectionStage {
       case UNTOUCHED, BEGUN, SWITCHING, UNDOING -> true;
       case NONE, SWITCHED, PROTECTED -> false;
     };
+  }
+
+  /** The same for a resource that the key {@code protect} does not name, once a step has run. */
+  static boolean isPending(LayerName resource, NodeName node, Context context) {
+    return context
+        .facts(node)
+        .flatMap(facts -> facts.reply(DrbdFacts.resourceProbe(resource)))
+        .stream()
+        .flatMap(reply -> reply.out().lines())
+        .anyMatch("protection-pending"::equals);
   }
 
   /** Whether the source's fstab has an active line for the mount point or the backing device. */

@@ -2,6 +2,7 @@ package io.cairn.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.Golden;
 import io.cairn.cli.PlanCasesTest;
 import io.cairn.cluster.ParseResult;
@@ -12,6 +13,7 @@ import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.policy.Failover;
+import io.cairn.survey.EditedCase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Each layer and each key of a cluster file is left out, and each layer renamed, under both kinds
@@ -177,6 +180,63 @@ final class OmissionTest {
                                   "%s loses %.70s".formatted(file.path(), line.strip()).strip())));
     }
     return losses;
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "adopt/hand-built",
+        "adopt/interrupted",
+        "protect/untouched",
+        "protect/interrupted"
+      })
+  void refusesAnUnfinishedConversionWithoutItsKey(String name, @TempDir Path scratch)
+      throws IOException {
+    Context context =
+        EditedCase.of(name, scratch, (_, text) -> text.replaceAll("(?m)^(adopt|protect): .*", ""));
+
+    assertThat(Planner.plan(PlanCasesTest.context(CASES.resolve(name))).isRefused()).isFalse();
+    assertThat(Planner.plan(context).isRefused()).isTrue();
+  }
+
+  /** With watchdogs, as in the walk, the file is invalid without its witness. */
+  @Test
+  void announcesTheRemovalOfAWitness(@TempDir Path scratch) throws Exception {
+    String name = "automatic/witness";
+    ClusterTree file =
+        ClusterTree.of(
+            Files.readString(CASES.resolve(name).resolve("cluster.yaml"))
+                .replace(", watchdog]", "]"));
+    AppliedFiles nodes = applied(name, file, scratch);
+
+    Golden.check(
+        "omission/witness.txt",
+        outcome(nodes.seenWith(file.withoutKey("witness").cluster().orElseThrow()), nodes, Set.of())
+            + "\n");
+  }
+
+  @Test
+  void instancesAreInvalidWithoutTheirProvider() throws IOException {
+    ClusterTree file = ClusterTree.of(Files.readString(Path.of("examples/reference/a4-gfs2.yaml")));
+
+    assertThat(file.cluster()).isPresent();
+    assertThat(file.withoutKey("provider").cluster()).isEmpty();
+  }
+
+  @Test
+  void walksEveryKey() throws IOException {
+    // these have the tests above
+    Set<String> keys = new TreeSet<>(Set.of("adopt", "protect", "provider"));
+    for (String name : cases()) {
+      keys.addAll(file(name).keys());
+    }
+    assertThat(
+            new ObjectMapper()
+                .readTree(Files.readString(Path.of("schema/cluster.json")))
+                .path("properties")
+                .fieldNames())
+        .toIterable()
+        .containsExactlyInAnyOrderElementsOf(keys);
   }
 
   @Test

@@ -104,7 +104,7 @@ final class DrbdProbes {
   private static String script(Cluster cluster, Layer.Drbd resource, NodeName node) {
     LayerName name = resource.name();
     return Script.of(
-                "name=@name@; disk=@disk@; base=@baseDisk@; limit=@readLimit@\nmark=@marker@; secret=@secret@; roles=@roles@; growing=@growing@; changed=@changed@; restoring=@restoring@; units='@units@'\n")
+                "name=@name@; disk=@disk@; base=@baseDisk@; limit=@readLimit@\nmark=@marker@; secret=@secret@; roles=@roles@; growing=@growing@; changed=@changed@; restoring=@restoring@; protection=@protection@; units='@units@'\n")
             .withShell("name", name)
             .withShell("disk", disk(cluster, resource, node))
             .with("baseDisk", baseDisk(cluster, resource, node).orElse(""))
@@ -115,6 +115,7 @@ final class DrbdProbes {
             .withShell("growing", DrbdPaths.growing(name))
             .withShell("changed", DrbdPaths.changed(name))
             .withShell("restoring", DrbdPaths.restoring(name))
+            .withShell("protection", DrbdPaths.protection(name))
             .withShell("units", String.join(" ", units(name)))
             .text()
         + ExternalMetadata.of(resource, node, cluster).map(DrbdProbes::external).orElse("meta=\n")

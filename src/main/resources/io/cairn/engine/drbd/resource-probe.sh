@@ -1,6 +1,6 @@
 ## Probe: the markers, units, backing disk and metadata of one resource.
 ## DrbdProbes prepends the variables that it reads.
-## Inputs: active base changed enabled growing limit line_end mark meta name restoring roles secret units (DrbdProbes and the survey set them)
+## Inputs: active base changed enabled growing limit line_end mark meta name protection restoring roles secret units (DrbdProbes and the survey set them)
 all_zero() { # from to: exits 0 when every byte between is zero; otherwise prints why
   hole=$D/zero.$name; at=$1; result=0 # the survey removes $D, also when this is killed
   while [ "$at" -lt "$2" ]; do
@@ -23,6 +23,7 @@ for file in "$mark" "$roles" "$growing" "$changed"; do
 done
 [ ! -e "$restoring" ] || echo "going-back-to $(sed -n 's/^# snapshot //p' "$restoring")"
 [ ! -e "$restoring" ] || sed -n 's/^# keep /keeping /p' "$restoring"
+if [ -e "$protection/uuid" ] && { [ -e "$protection/undoing" ] || [ ! -e "$protection/switched" ]; }; then echo protection-pending; fi
 if [ -s "$secret" ]; then sum=$(sha256sum "$secret"); echo "secret ${sum%% *}"; fi
 for unit in $units; do unit "$unit"; echo "unit $unit $enabled $active"; done
 if [ -n "$meta" ] && [ -z "$blocked" ]; then

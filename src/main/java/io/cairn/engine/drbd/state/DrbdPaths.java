@@ -77,4 +77,9 @@ public final class DrbdPaths {
   public static String target(LayerName resource) {
     return Units.target(resource);
   }
+
+  /** The directory in which {@code protect} records its progress. */
+  public static String protection(LayerName resource) {
+    return "/var/lib/cairn/protect/" + resource;
+  }
 }
