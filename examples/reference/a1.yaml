@@ -1,8 +1,8 @@
 # A1: containers in a thin pool on stacked DRBD resources, on a cached volume. Snapshots below DRBD cover all containers, and
 # snapshots above it one container. Manual: docs/reference-systems.md
 #
-# The design starts with one server and placeholder peers, and forces the resources to primary. Nothing is replicated then, so
-# Cairn needs the real peers. The installer has created md0 and VG1; a0-install.sh does that in the lab.
+# The design starts with one server and placeholder peers, and this file is its final state. To begin with one server, see
+# docs/recipes/one-server.md. The installer has created md0 and VG1; a0-install.sh does that in the lab.
 cluster: testcase3
 
 nodes:

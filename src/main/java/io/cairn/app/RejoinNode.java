@@ -31,7 +31,11 @@ public record RejoinNode(Invocation invocation, String node, boolean offline) {
       if (!session.run(Recovery.rejoin(context, returned))) {
         return Result.FAILED;
       }
-      session.say(returned + " is back, and both replicas are in sync.");
+      session.say(
+          returned
+              + (Recovery.resources(context, returned).isEmpty()
+                  ? " is back; it has nothing to resync."
+                  : " is back, and both replicas are in sync."));
       Context now = session.survey();
       if (!WitnessUpdate.due(now).run(session)) {
         return Result.FAILED;

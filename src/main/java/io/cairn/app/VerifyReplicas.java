@@ -14,6 +14,10 @@ public record VerifyReplicas(Invocation invocation, String layer) {
       if (!(session.layer(layer) instanceof Layer.Drbd resource)) {
         throw new UserException(layer + " is not a DRBD resource.");
       }
+      if (session.cluster().isSingle(resource)) {
+        throw new UserException(
+            layer + " has no peer yet, so there is no second replica to compare.");
+      }
       return session.run(
           Recovery.verify(session.survey(), resource),
           layer + ": both replicas are equal, block by block.");

@@ -47,6 +47,7 @@ public enum ProblemCode implements MessageCode {
   PEER_COUNT("FILE-30", MEANING, "DRBD needs two or three nodes"),
   METADATA_DEVICE("FILE-270", MEANING, "Unsuitable device for DRBD's metadata"),
   METADATA_FEATURE("FILE-271", MEANING, "This feature needs internal DRBD metadata"),
+  NEEDS_PEER("FILE-272", MEANING, "This does not go with 'peer: later'"),
   NO_PEER_ADDRESS("FILE-31", MEANING, "DRBD peer without an address"),
   NO_WAY_FOR_THIRD("FILE-39", MEANING, "Three-node resource without a floating IP"),
   PEERS_APART("FILE-32", MEANING, "DRBD peers in different networks"),

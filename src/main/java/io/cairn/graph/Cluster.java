@@ -229,6 +229,11 @@ public final class Cluster {
     return resource.pair().isPresent() ? Failover.MANUAL : failover;
   }
 
+  /** Whether the resource has only one replica so far: {@code peer: later}. */
+  public boolean isSingle(Layer.Drbd resource) {
+    return nodesOf(resource).size() == 1;
+  }
+
   /** The settings of automatic failover. */
   public FailoverPolicy policy() {
     return policy;

@@ -21,6 +21,7 @@ public enum Manual {
   SOURCE_DIED("troubleshooting.md", "The other node died during a resync"),
   THIRD_COPY("disaster-recovery.md", "Three-node replication and disaster recovery"),
   THIRD_COPY_LATER("disaster-recovery.md", "Add a third replica"),
+  SECOND_SERVER("recipes/one-server.md", "Add the second server"),
   WITHOUT_THIRD_COPY("disaster-recovery.md", "Remove the third replica"),
   OTHER_NODE("disaster-recovery.md", "Move a replica to another node");
 

@@ -117,6 +117,10 @@ public final class ManualFailover {
           layer.name() + " has no replica on " + to + " that could take over.",
           "Name a layer over a DRBD resource, and one of its nodes.");
     }
+    if (context.cluster().isSingle(found.get())) {
+      return new Refusal(
+          found.get().name() + " has no peer to take over from.", "To start it: cairn apply");
+    }
     Layer.Drbd base = wanted(context, found.get());
     if (context.facts(to).isEmpty()) {
       return new Refusal(

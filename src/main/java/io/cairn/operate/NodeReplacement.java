@@ -70,7 +70,8 @@ public final class NodeReplacement {
     boolean isReplicated = false;
     for (Layer layer : context.cluster().layers().values()) {
       if (layer instanceof Layer.Drbd resource
-          && context.cluster().nodesOf(resource).contains(node)) {
+          && context.cluster().nodesOf(resource).contains(node)
+          && !context.cluster().isSingle(resource)) {
         isReplicated = true;
         Optional<DrbdEngine.Copying> copying = DRBD.toBeCopied(resource, context);
         copying
@@ -189,7 +190,7 @@ public final class NodeReplacement {
         .filter(layer -> !(layer instanceof Timer))
         .filter(layer -> cluster.above(layer).stream().allMatch(Timer.class::isInstance))
         .filter(layer -> cluster.nodesOf(layer).contains(node))
-        .filter(layer -> cluster.mobility(layer).resource().isEmpty())
+        .filter(layer -> cluster.mobility(layer).resource().map(cluster::isSingle).orElse(true))
         .map(Layer::name)
         .filter(made::contains)
         .toList();

@@ -51,17 +51,20 @@ public final class Recovery {
         .toList();
   }
 
-  /** The resources that are active on that node. */
+  /** The resources that are active on that node, and have a peer. */
   public static List<Layer.Drbd> inUse(Context context, NodeName node) {
     return resources(context, node).stream()
         .filter(resource -> ResourceRelocation.primaries(context, resource).contains(node))
         .toList();
   }
 
-  private static List<Layer.Drbd> resources(Context context, NodeName node) {
+  /** The resources that the node shares with a peer. */
+  public static List<Layer.Drbd> resources(Context context, NodeName node) {
     List<Layer.Drbd> resources = new ArrayList<>();
     for (Layer layer : context.cluster().layers().values()) {
-      if (layer instanceof Layer.Drbd drbd && context.cluster().nodesOf(drbd).contains(node)) {
+      if (layer instanceof Layer.Drbd drbd
+          && context.cluster().nodesOf(drbd).contains(node)
+          && !context.cluster().isSingle(drbd)) {
         resources.add(drbd);
       }
     }

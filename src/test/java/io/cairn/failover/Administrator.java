@@ -90,6 +90,11 @@ record Administrator(ModelWorld world, ModelNode node) {
     promotes(plan(Request.APPLY));
   }
 
+  /** Runs only the next step, so that anything can happen before the one after it. */
+  void addPeer() {
+    run(plan(Request.ADD_PEER));
+  }
+
   void rejoin() {
     run(plan(Request.REJOIN));
   }
@@ -116,6 +121,13 @@ record Administrator(ModelWorld world, ModelNode node) {
   private boolean run(PlannedStep step) {
     return switch (step) {
       case PlannedStep.OnNode(_, var script) -> world.tools(on(step)).run(script) == 0;
+      case PlannedStep.Configure _ -> {
+        if (mayStartAlone(on(step))) {
+          world.violate("a node that may start alone gets its first peer");
+        }
+        on(step).isSingle = false;
+        yield true;
+      }
       case PlannedStep.OnWitness(_, var blocks) -> {
         on(step).isBlockedOnWitness = blocks;
         yield true;

@@ -49,7 +49,8 @@ final class CommandPlans {
     REJOIN,
     UPDATE_WITNESS,
     NEW_DISK,
-    NEW_SERVER
+    NEW_SERVER,
+    ADD_PEER
   }
 
   sealed interface PlannedStep {
@@ -58,6 +59,9 @@ final class CommandPlans {
 
     /** A step of DRBD or Pacemaker, with its guards and checks. */
     record OnNode(boolean isOnTarget, String script) implements PlannedStep {}
+
+    /** Writes a resource file that names the peer. */
+    record Configure(boolean isOnTarget) implements PlannedStep {}
 
     /** Sets or lifts a node's block. */
     record OnWitness(boolean isOnTarget, boolean blocks) implements PlannedStep {}
@@ -87,6 +91,7 @@ final class CommandPlans {
             List.of(
                 switch (request) {
                   case NEW_DISK -> SurveyReplies.withBlankDisk(world, target);
+                  case ADD_PEER -> SurveyReplies.withoutPeer(world, target);
                   case NEW_SERVER -> SurveyReplies.NEW_SERVER;
                   case FAILOVER, FAILOVER_WITH_LOSS, MOVE, APPLY, REJOIN, UPDATE_WITNESS ->
                       SurveyReplies.of(world, target, target);
@@ -117,6 +122,11 @@ final class CommandPlans {
               ? move.plan().steps()
               : List.of();
       case APPLY -> only("promote", new DrbdEngine().plan(context));
+      case ADD_PEER ->
+          Plan.of(new DrbdEngine().plan(context)).steps().stream()
+              .filter(step -> step.id().matches("r0/(require-peer|configure)@" + TARGET))
+              .limit(1)
+              .toList();
       case UPDATE_WITNESS -> new WitnessBlock(context).steps();
       case NEW_DISK, NEW_SERVER -> only("create-metadata", new DrbdEngine().plan(context));
       case REJOIN -> only("connect", new DrbdEngine().rejoin(resource, TARGET, context));
@@ -175,6 +185,9 @@ final class CommandPlans {
     if (step.node().equals(Design.WITNESS)) {
       return new PlannedStep.OnWitness(
           step.id().contains("-" + TARGET + "@"), step.id().contains("/block-"));
+    }
+    if (step.id().startsWith("r0/configure@")) {
+      return new PlannedStep.Configure(step.node().equals(TARGET));
     }
     if (step.id().contains("/create-metadata@")) {
       // the other guards test that the disk is blank

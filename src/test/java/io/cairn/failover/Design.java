@@ -20,7 +20,9 @@ enum Design {
   WATCHDOGS,
   BMCS_AND_WATCHDOGS,
   /** Like WATCHDOGS, with failback, and a layer that can fail or be stopped. */
-  FAILBACK;
+  FAILBACK,
+  /** Like MANUAL, but the first node has never had a peer, and the second has a blank replica. */
+  FIRST_PEER;
 
   /** The designs in which all faults are combined. */
   static final Set<Design> WITHOUT_LAYER =
@@ -31,7 +33,7 @@ enum Design {
   static final NodeName WITNESS = new NodeName("arbiter");
 
   boolean isAutomatic() {
-    return this != MANUAL;
+    return this != MANUAL && this != FIRST_PEER;
   }
 
   boolean hasWitness() {
@@ -63,7 +65,7 @@ enum Design {
     text = hasWitness() ? text : text.replace("witness: arbiter", "");
     text =
         switch (this) {
-          case MANUAL -> text.replaceAll(" *fence: .*\n|failover: .*", "");
+          case MANUAL, FIRST_PEER -> text.replaceAll(" *fence: .*\n|failover: .*", "");
           case BMCS, BMCS_AND_WITNESS -> text.replace(", watchdog]", "]");
           case WATCHDOGS -> text.replaceAll("fence: .*", "fence: watchdog");
           case BMCS_AND_WATCHDOGS -> text;

@@ -140,7 +140,7 @@ record DrbdKernel(ModelWorld world, ModelNode node) {
   }
 
   void listen() {
-    if (own().isUp && state().conn() == Conn.STAND_ALONE) {
+    if (own().isUp && state().conn() == Conn.STAND_ALONE && !node.isSingle) {
       set(state().with(Conn.WAITING));
     }
   }

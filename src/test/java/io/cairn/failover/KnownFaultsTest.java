@@ -61,6 +61,7 @@ class KnownFaultsTest {
           case "CIB" -> today.withCib(texts[0], texts[1]);
           case "failover" -> today.withoutKernelLog();
           case "move" -> today.withoutMembershipCheck();
+          case "first peer" -> today.withoutRevocation();
           case "rebuild" -> today.withoutProofForRebuild();
           case "witness" -> today.withoutWitnessBlock();
           default -> today.withScript(part, texts[0], texts[1]);

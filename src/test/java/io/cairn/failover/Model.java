@@ -1,7 +1,10 @@
 package io.cairn.failover;
 
+import io.cairn.engine.DiskState;
+import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.pacemaker.InstalledFiles;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.name.LayerName;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +43,7 @@ final class Model {
             && product.cib().apply(InstalledFiles.cib(cluster)).contains("\"suicide\"");
   }
 
-  /** Two nodes with equal replicas, which have just booted. The first was active before. */
+  /** Two nodes that have just booted. The first was active before. */
   ModelWorld booted() {
     ModelLog log = ModelLog.empty();
     NodeFiles none = scripts.noFiles;
@@ -51,7 +54,21 @@ final class Model {
                 new ModelNode(
                     0, new ModelReplica(log), none.of(Map.of(NodeFiles.MARK, "since now\n"))),
                 new ModelNode(1, new ModelReplica(log), none)));
+    if (design == Design.FIRST_PEER) {
+      beginAlone(world);
+    }
     world.nodes.forEach(world::boot);
     return world;
+  }
+
+  private static void beginAlone(ModelWorld world) {
+    ModelNode first = world.nodes.getFirst();
+    first.isSingle = true;
+    first.replica.bitmapUuid = world.freshUuid();
+    world.tools(first).run(DrbdCommands.markAlone(new LayerName("r0")).toShell());
+    ModelReplica blank = world.peer(first).replica;
+    blank.currentUuid = 0;
+    blank.savedDisk = DiskState.INCONSISTENT;
+    blank.hasAllWrites = false;
   }
 }

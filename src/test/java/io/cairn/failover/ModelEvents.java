@@ -51,6 +51,12 @@ final class ModelEvents {
     if (design.hasWitness()) {
       witness();
     }
+    if (design == Design.FIRST_PEER) {
+      advice(
+          "the next step of the apply that adds the peer",
+          (w, n) -> n.isSingle && isIdle(w),
+          (w, n) -> new Administrator(w, n).addPeer());
+    }
     if (design.hasLayer()) {
       layer();
     }
@@ -302,7 +308,9 @@ final class ModelEvents {
         (w, n) ->
             (n.replica.isBroken || n.power == Power.OFF)
                 && w.peer(n).isOn()
-                && !w.peer(n).replica.hasAllWrites,
+                && !w.peer(n).replica.hasAllWrites
+                // a replica that never had data is no source
+                && w.peer(n).replica.currentUuid != 0,
         (w, n) -> new Administrator(w, n).rebuild());
     if (!design.isAutomatic()) {
       add(

@@ -64,6 +64,9 @@ final class ModelNode implements Cloneable {
    */
   boolean isOverruled;
 
+  /** The resource file names no peer. */
+  boolean isSingle;
+
   boolean isLayerBroken;
   boolean isLayerStopped;
 
@@ -137,6 +140,7 @@ final class ModelNode implements Cloneable {
         .add(runsBootUnit)
         .add(isBlockedOnWitness)
         .add(isOverruled)
+        .add(isSingle)
         .add(isLayerBroken)
         .add(isLayerStopped)
         .add(hasFailedLayer)

@@ -20,7 +20,9 @@ final class ModelReplica implements Cloneable {
   /** ed_uuid: the generation that the device last exposed. */
   int exposedUuid;
 
+  /** 0 in metadata that was just created. */
   int currentUuid = 1;
+
   int bitmapUuid;
 
   /** The state in which the disk attaches. */
@@ -48,6 +50,9 @@ final class ModelReplica implements Cloneable {
 
   /** As drbdadm get-gi prints them. */
   String generationIds() {
+    if (currentUuid == 0) {
+      return "0000000000000004" + ":0000000000000000".repeat(3) + ":0:0:0:0:0:0:0";
+    }
     return "00000000000"
         + currentUuid
         + "0000:00000000000"

@@ -68,6 +68,7 @@ final class NodeTools implements ScriptRuns.Environment {
         reply,
         node.files.only(visible),
         node.replica.procDrbd(),
+        node.isSingle,
         isNodeAgent && (node.savedCib.bans(node) || node.savedCib.bans(world.peer(node))),
         !isDrbdScript && world.model.design.hasWatchdogs(),
         world.model.design.hasLayer()
@@ -95,6 +96,10 @@ final class NodeTools implements ScriptRuns.Environment {
     }
     if (call.startsWith("setsid ") && call.contains("/failback.sh r0 ")) {
       return Optional.of(does(world.layer(node)::survey));
+    }
+    if (call.startsWith("bash -c : < /dev/tcp/")) {
+      return Optional.of(
+          status(world.peer(node).replica.isUp && !world.isSplit && !world.isReplicationCut));
     }
     if (call.startsWith("drbd")) {
       return Optional.of(drbd(call));
@@ -134,7 +139,10 @@ final class NodeTools implements ScriptRuns.Environment {
       case "drbdadm get-gi r0/0" -> replica.isBroken ? FAILED : says(replica.generationIds());
       case "drbdsetup events2 --now r0" ->
           replica.isUp ? says("exists device name:r0 volume:0 minor:0 ") : FAILED;
-      case "drbdadm adjust r0" -> does(drbd::adjust);
+      case "drbdadm adjust r0" -> node.isSingle ? FAILED : does(drbd::adjust);
+      case "drbdadm new-resource r0" -> OK;
+      case "drbdadm new-minor r0/0" -> does(() -> replica.isUp = true);
+      case "drbdadm attach r0" -> does(drbd::attach);
       case "drbdadm connect r0" -> does(drbd::listen);
       case "drbdadm disconnect --force r0" -> does(drbd::forceDisconnect);
       case "drbdadm resume-io r0" -> does(drbd::resume);

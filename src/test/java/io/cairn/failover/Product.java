@@ -65,6 +65,10 @@ record Product(
     return withSurvey("\\Adecides\n\\z", "");
   }
 
+  Product withoutRevocation() {
+    return withSurvey(".* alone 1\n", "");
+  }
+
   Product withoutProofForRebuild() {
     return new Product(
         scripts, cib, survey, seen -> seen.acceptingLoss(Set.of(new LayerName("r0"))));

@@ -42,6 +42,7 @@ final class ScriptRuns {
       Reply reply,
       NodeFiles files,
       String procDrbd,
+      boolean isSingle,
       boolean hasSavedBan,
       boolean hasWatchdog,
       Optional<NodeName> preferred) {}

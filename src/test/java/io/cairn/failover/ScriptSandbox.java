@@ -48,7 +48,6 @@ final class ScriptSandbox {
     write("proc/9/fdinfo/8", "ino:\t7\n");
     write("proc/uptime", "1.00 1.00\n");
     write("proc/sys/kernel/hostname", "db1\n");
-    write("etc/drbd.d/r0.res", "  on db1 {\n    device /dev/drbd0 minor 0;\n  on db2 {\n");
     write("etc/corosync/corosync.conf", "algorithm: ffsplit\n");
     write("var/lib/cairn/pacemaker/decides", "");
     for (String directory : STATE) {
@@ -117,6 +116,9 @@ final class ScriptSandbox {
     write(
         "etc/systemd/system/cairn-r0.target",
         input.preferred().isPresent() ? "Wants=db.service\n" : "");
+    write(
+        "etc/drbd.d/r0.res",
+        "  on db1 {\n    device /dev/drbd0 minor 0;\n" + (input.isSingle() ? "" : "  on db2 {\n"));
     write("proc/drbd", input.procDrbd());
     write(
         "var/lib/pacemaker/cib/cib.xml",

@@ -90,7 +90,9 @@ final class Search {
     while (reaction(world).isPresent()) {
       world = reaction(world).orElseThrow();
     }
-    assertThat(world.isHealthy() && world.nodes.getFirst().runsStack)
+    assertThat(
+            (world.isHealthy() || world.nodes.getFirst().isSingle)
+                && world.nodes.getFirst().runsStack)
         .as("a healthy start: %s", world.nodes)
         .isTrue();
     this.start = world;

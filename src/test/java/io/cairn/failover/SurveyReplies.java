@@ -1,6 +1,11 @@
 package io.cairn.failover;
 
+import io.cairn.engine.drbd.command.DrbdConfig;
 import io.cairn.engine.drbd.state.DrbdFacts;
+import io.cairn.engine.drbd.state.MinorPortAllocation;
+import io.cairn.engine.step.ManagedFile;
+import io.cairn.graph.name.DevicePath;
+import io.cairn.graph.name.LayerName;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -21,6 +26,24 @@ final class SurveyReplies {
     Map<String, String> replies = new HashMap<>(of(world, node, node));
     replies.computeIfPresent(
         "drbd:r0", (_, text) -> text.substring(0, text.indexOf("device ")) + BLANK);
+    return replies;
+  }
+
+  /** The node's resource file names no peer. */
+  static Map<String, String> withoutPeer(ModelWorld world, ModelNode node) {
+    ManagedFile file =
+        DrbdConfig.single(
+            new LayerName("r0"),
+            new MinorPortAllocation.Slot(0, 7788),
+            node.name(),
+            new DevicePath("/dev/vdc"));
+    Map<String, String> replies = new HashMap<>(of(world, node, node));
+    replies.put(
+        DrbdFacts.FILES_PROBE,
+        "file 0 " + file.path() + "\n" + file.text().replaceAll("(?m)^", "| "));
+    if (node.files.markedUuid != 0) {
+      replies.merge("drbd:r0", "text /" + NodeFiles.MARK + " alone 1\n", String::concat);
+    }
     return replies;
   }
 

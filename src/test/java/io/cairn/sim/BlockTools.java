@@ -288,6 +288,9 @@ final class BlockTools {
       }
       return Answer.ok();
     }
+    if (to.equals("/dev/null")) {
+      return Answer.when(call.server().block(from).filter(Block::isReadable).isPresent());
+    }
     Optional<Block> target = call.server().block(to);
     if (target.isPresent() && from.equals("/dev/zero")) {
       zeroEdge(target.get());

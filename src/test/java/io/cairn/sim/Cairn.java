@@ -26,7 +26,11 @@ final class Cairn {
   }
 
   ClusterConnection site(Cluster cluster, Engines engines) {
-    return new ClusterConnection(cluster, engines, hosts, new Listening());
+    return new ClusterConnection(
+        cluster,
+        engines,
+        hosts.stream().filter(host -> cluster.nodes().containsKey(host.node())).toList(),
+        new Listening());
   }
 
   /** Keeps everything that is told, so that it can be searched for secrets. */

@@ -8,7 +8,13 @@ import java.util.regex.Pattern;
 
 /** What drbdadm reads of one resource for one host. */
 record DrbdFile(
-    String name, int minor, String disk, String address, String secret, String protocol) {
+    String name,
+    int minor,
+    String disk,
+    String address,
+    String secret,
+    String protocol,
+    boolean hasPeer) {
   private static final Pattern RESOURCE = Pattern.compile("resource\\s+\"?([\\w.-]+)\"?\\s*\\{");
   private static final Pattern PROTOCOL = Pattern.compile("protocol\\s+([ABC]);");
   private static final Pattern SECRET = Pattern.compile("shared-secret\\s+\"([^\"]*)\"");
@@ -50,7 +56,8 @@ record DrbdFile(
                 on.group(2).strip(),
                 on.group(3).strip(),
                 secret.find() ? secret.group(1) : "",
-                protocol.find() ? protocol.group(1) : "C"))
+                protocol.find() ? protocol.group(1) : "C",
+                text.lines().filter(line -> line.strip().startsWith("on ")).count() > 1))
         : Optional.empty();
   }
 }

@@ -40,7 +40,13 @@ final class DrbdTools {
       case "create-md" -> createMetadata(call.server(), config.get());
       case "wipe-md" -> wipeMetadata(call.server(), config.get());
       case "get-gi" -> getGi(call.server(), config.get());
-      case "up", "adjust" -> adjust(call, config.get());
+      case "up", "adjust" ->
+          config.get().hasPeer()
+              ? adjust(call, config.get())
+              : Answer.fail(10, "Missing section 'on <PEER> { ... }'.");
+      case "new-resource" -> Answer.ok();
+      case "new-minor" -> newMinor(call.server(), name);
+      case "attach" -> attach(call.server(), Integer.toString(config.get().minor()));
       default -> configured(call, verb, name, words);
     };
   }
@@ -258,9 +264,15 @@ final class DrbdTools {
       return Answer.fail(
           10, replica.config.minor() + ": Failure: (131) Need one Primary node to resize.");
     }
+    long before = replica.size();
     replica.measure();
     call.midway().run();
     peer.ifPresent(other -> call.server().world().replication().agree(replica, other));
+    if (peer.isEmpty()) {
+      replica.resize(
+          call.words().operands().contains("--assume-peer-has-space") ? replica.room() : before);
+      call.server().publish();
+    }
     return Answer.ok();
   }
 
@@ -279,7 +291,11 @@ final class DrbdTools {
       replication.settle();
       return Answer.ok();
     }
-    throw new UnsupportedOperationException("new-current-uuid without --clear-bitmap");
+    if (replica.link != Link.STAND_ALONE) {
+      return Answer.fail(10, "0: Failure: (151) Need to be StandAlone");
+    }
+    replica.write(replica.generations().synced().fork(replication.freshId()));
+    return Answer.ok();
   }
 
   private static Answer drbdsetup(Call call) {

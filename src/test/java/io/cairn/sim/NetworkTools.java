@@ -32,6 +32,7 @@ final class NetworkTools {
   static void add(Map<String, Tool> tools) {
     tools.put("ip", NetworkTools::ip);
     tools.put("ping", NetworkTools::ping);
+    tools.put("bash", NetworkTools::connect);
     tools.put("ifup", _ -> Answer.ok());
   }
 
@@ -82,7 +83,19 @@ final class NetworkTools {
 
   /** Exit 1 means that nobody answered (ping(8)). */
   private static Answer ping(Call call) {
-    String to = call.words("-c", "-W", "-I").operand();
+    return reach(call, call.words("-c", "-W", "-I").operand());
+  }
+
+  /** Bash serves only to open a TCP connection. */
+  private static Answer connect(Call call) {
+    String script = call.arguments().getLast();
+    if (!script.startsWith(": < /dev/tcp/")) {
+      throw call.unknown();
+    }
+    return reach(call, script.split("/", -1)[3]);
+  }
+
+  private static Answer reach(Call call, String to) {
     World world = call.server().world();
     boolean reached =
         world.servers().stream()

@@ -46,6 +46,7 @@ final class Toolbox {
           "fuser",
           "sfdisk",
           "ifup",
+          "bash",
           "ifdown",
           "ifquery",
           "mkfs.ext4",

@@ -28,6 +28,7 @@ import java.util.function.Function;
 /** The grammar of the DRBD type. */
 public final class DrbdGrammar {
   public static final String PRIMARIES = "primaries";
+  public static final String PEER = "peer";
   public static final String MAX_LAG = "max-lag";
 
   static final LayerType DRBD =
@@ -48,6 +49,12 @@ public final class DrbdGrammar {
                       "The backing device: a disk, partition, array or volume.",
                       "/dev/disk/by-id/virtio-store1"),
                   nodes(),
+                  Key.optional(
+                      PEER,
+                      Shape.Choice.of("later"),
+                      "none; required with one node",
+                      "Builds the resource on one node, without replication, until you [add the second server](../recipes/one-server.md#add-the-second-server).",
+                      "later"),
                   Key.optional(
                       "prefer",
                       new Shape.Text(TextRule.NODE_NAME),

@@ -61,11 +61,11 @@ final class LayerPages {
                   + Manual.THIRD_COPY_LATER
                   + "."),
           List.of(
-              "Fewer than two nodes, or more than three.",
+              "More than three nodes, or one without `peer: later`.",
               "Three nodes without a floating IP (`address`).",
               BLANK_DISK,
               "Peers of different size.",
-              "Changing the nodes of an existing resource: see "
+              "Removing or exchanging the nodes of an existing resource: see "
                   + Manual.WITHOUT_THIRD_COPY
                   + ", and "
                   + Manual.OTHER_NODE

@@ -84,6 +84,7 @@ final class AdviceChecks {
   private void noPrefer(String name, Value.Fields layer) {
     if (Draft.type(layer).offers() == ProvidedKind.REPLICA
         && layer.omits("prefer")
+        && layer.omits(DrbdGrammar.PEER)
         && !DrbdGrammar.isShared(layer)) {
       problems.add(
           problems

@@ -2,9 +2,11 @@ package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.DraftStack;
+import io.cairn.cluster.grammar.DrbdGrammar;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.grammar.StackedResourceSyntax;
 import io.cairn.cluster.yaml.Problems;
+import io.cairn.cluster.yaml.SourceSpan;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.diagnostic.ProblemCode;
 import io.cairn.graph.net.IpAddress;
@@ -22,6 +24,10 @@ import java.util.stream.Stream;
 final class DrbdChecks {
   /** A failover pair, plus one disaster recovery node. */
   private static final int MOST_NODES = 3;
+
+  /** The keys that a resource without a peer can have. */
+  private static final Set<String> SINGLE_KEYS =
+      Set.of("type", "over", "nodes", "prefer", "backup", DrbdGrammar.PEER);
 
   private final Draft draft;
   private final DraftStack stack;
@@ -45,6 +51,10 @@ final class DrbdChecks {
   }
 
   private void peers(String name, Value.Fields layer, List<String> nodes) {
+    if (!layer.omits(DrbdGrammar.PEER)) {
+      single(name, layer, nodes);
+      return;
+    }
     if (nodes.size() < 2 || nodes.size() > MOST_NODES) {
       problems.add(
           problems
@@ -53,7 +63,11 @@ final class DrbdChecks {
                   layer.words("nodes").map(Value.Words::at).orElse(layer.at()))
               .saw(
                   "'" + name + "' on " + nodes.size() + ": " + String.join(", ", nodes),
-                  "nodes: [one, another], or three"));
+                  "nodes: [one, another], or three")
+              .correct(
+                  draft.nodeNames().size() == 1
+                      ? "to begin with one server, add 'peer: later'"
+                      : ""));
     }
     if (nodes.size() == MOST_NODES && layer.omits("address")) {
       problems.add(
@@ -84,6 +98,35 @@ final class DrbdChecks {
     if (site.isEmpty() || StackedResourceSyntax.of(draft, layer).isEmpty()) {
       commonNetwork(name, layer, site.map(SiteLink::pair).orElse(nodes));
     }
+  }
+
+  private void single(String name, Value.Fields layer, List<String> nodes) {
+    if (nodes.size() != 1) {
+      problems.add(
+          problems
+              .at(ProblemCode.NEEDS_PEER, layer.spot(DrbdGrammar.PEER))
+              .saw("'" + name + "' on " + Problems.names(nodes), "one node")
+              .correct(
+                  "to replicate it, remove 'peer: later'; otherwise name its one node in 'nodes'"));
+      return;
+    }
+    oneOf(layer, "prefer", nodes);
+    layer.byKey().keySet().stream()
+        .filter(key -> !SINGLE_KEYS.contains(key))
+        .forEach(key -> needsPeer(name, "'" + key + "'", layer.spot(key)));
+    draft
+        .file()
+        .word("failover")
+        .filter(mode -> mode.text().equals("automatic"))
+        .ifPresent(mode -> needsPeer(name, "automatic failover", mode.at()));
+  }
+
+  private void needsPeer(String name, String feature, SourceSpan at) {
+    problems.add(
+        problems
+            .at(ProblemCode.NEEDS_PEER, at)
+            .saw(feature + ", but '" + name + "' has no peer yet", "")
+            .correct("leave it out, or declare the second node instead of 'peer: later'"));
   }
 
   private void commonNetwork(String name, Value.Fields layer, List<String> nodes) {

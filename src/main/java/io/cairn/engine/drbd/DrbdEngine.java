@@ -96,6 +96,7 @@ public final class DrbdEngine
   public List<FirewallPorts> ports(NodeName node, Context context) {
     Cluster cluster = context.cluster();
     return DeclaredResources.on(cluster, node).stream()
+        .filter(resource -> !cluster.isSingle(resource))
         .map(
             resource -> {
               int port = MinorPortAllocation.in(context).of(resource.name()).port();

@@ -43,6 +43,7 @@ final class DrbdStates {
 
   static Stream<Measurement> outOfSync(ResourceView view, Context context) {
     return context.cluster().nodesOf(view.declared()).stream()
+        .filter(_ -> !view.isSingle())
         .flatMap(
             node ->
                 view
@@ -83,7 +84,9 @@ final class DrbdStates {
   /** The findings about the whole resource or this node; the peer shows its own. */
   private static List<Finding> about(List<Finding> findings, NodeName node, ResourceView view) {
     NodeName peer = view.peerOf(node);
-    return findings.stream().filter(finding -> !finding.location().isOn(peer)).toList();
+    return findings.stream()
+        .filter(finding -> view.isSingle() || !finding.location().isOn(peer))
+        .toList();
   }
 
   private static LayerState unknown(ResourceView view, NodeName node) {
@@ -111,6 +114,9 @@ final class DrbdStates {
           findings);
     }
     ProcDrbd.Minor minor = on.minor().get();
+    if (view.isSingle()) {
+      return single(view, on.node(), minor, findings);
+    }
     Optional<String> apart =
         findings.stream()
             .flatMap(finding -> Optional.ofNullable(APART.get(finding.kind())).stream())
@@ -138,6 +144,20 @@ final class DrbdStates {
             Optional.empty(),
             Optional.of(new LayerState.Replica(minor.disk().local(), minor.isConnected(), lag)));
     return minor.progress().map(p -> state.with(p.as(what(view, on.node(), minor)))).orElse(state);
+  }
+
+  private static LayerState single(
+      ResourceView view, NodeName node, ProcDrbd.Minor minor, List<Finding> findings) {
+    return new LayerState(
+        view.name(),
+        node,
+        minor.isUpToDate() && !minor.isSuspended() ? Health.OK : Health.FAILED,
+        activity(minor.role().local()),
+        minor.disk().local() + ", no peer yet",
+        Optional.empty(),
+        findings,
+        Optional.empty(),
+        Optional.of(new LayerState.Replica(minor.disk().local(), false, Optional.empty())));
   }
 
   private static Health health(ProcDrbd.Minor minor, boolean isSplit) {

@@ -25,6 +25,10 @@ record ResourceGuide(Layer.Drbd layer, Cluster cluster) implements LayerGuide {
 
   @Override
   public List<String> failure() {
+    if (cluster.isSingle(layer)) {
+      return List.of(
+          "The resource has no peer yet. After an I/O error DRBD detaches the backing disk, and all further I/O fails.");
+    }
     List<NodeName> nodes = cluster.nodesOf(layer);
     List<String> sentences = new ArrayList<>();
     sentences.add(

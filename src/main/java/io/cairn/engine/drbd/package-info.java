@@ -1,5 +1,6 @@
 /**
- * Replicated block devices: DRBD resources of one volume on two nodes.
+ * Replicated block devices: DRBD resources of one volume on two nodes, or on one until its peer is
+ * added.
  *
  * <p>Written for the DRBD 8.4 module of Linux (8.4.11) driven by drbd-utils 9.22 (Debian 12 and
  * 13), after drbd.conf-8.4(5), drbdadm-8.4(8), drbdsetup-8.4(8), drbdmeta-8.4(8) and the observed
@@ -17,8 +18,8 @@
  *
  * <p>Limits: two nodes, one volume, no indexed metadata, one replication link. Refused: disks that
  * hold data, peers of different size, disks in use, metadata of unknown origin; automatic repair of
- * a split brain; promotion without the peer, except after an explicit failover. A promotion is
- * forced only for a resource that is provably new, or with the operator's explicit consent.
+ * a split brain; promotion without an existing peer, except after an explicit failover. A promotion
+ * is forced only for a resource that is provably new, or with the operator's explicit consent.
  */
 @NullMarked
 package io.cairn.engine.drbd;

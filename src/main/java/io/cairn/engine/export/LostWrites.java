@@ -52,6 +52,7 @@ public final class LostWrites {
         .flatMap(
             layer -> layer instanceof Layer.Drbd resource ? Stream.of(resource) : Stream.empty())
         .findFirst()
+        .filter(resource -> !cluster.isSingle(resource))
         .filter(
             resource ->
                 resource

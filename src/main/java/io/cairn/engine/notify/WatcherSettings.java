@@ -155,6 +155,9 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
     if (resource.pair().isPresent()) {
       return "stacked";
     }
+    if (cluster.isSingle(resource)) {
+      return "single";
+    }
     if (resource.isShared()) {
       return "dual";
     }

@@ -33,6 +33,8 @@ public enum LayerCondition {
   SHARED_SECRET("secret of %s on %s"),
   METADATA("metadata of %s on %s"),
   SOURCE_PROVED("%s known to be current on %s"),
+  SOURCE_READ("%s readable on %s"),
+  START_ALONE_REVOKED("%s needs its peer to start on %s"),
   DISCONNECTED("%s disconnected on %s"),
 
   // filesystem

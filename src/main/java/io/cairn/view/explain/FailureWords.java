@@ -90,6 +90,13 @@ record FailureWords(Layer layer, LayerGuide guide, Cluster cluster) {
   }
 
   private String taken(Layer.Drbd base, String nodes) {
+    if (cluster.isSingle(base)) {
+      return "If "
+          + nodes
+          + " fails, the layer is unavailable until that node is back: "
+          + base.name()
+          + " has no peer yet.";
+    }
     if (cluster.failover() != cluster.failover(base)) {
       return "Failover between %s is automatic, and includes all layers over %s. If both fail, run `cairn failover %s %s`."
           .formatted(
@@ -107,7 +114,8 @@ record FailureWords(Layer layer, LayerGuide guide, Cluster cluster) {
 
   /** Whether a layer over it is replicated to other nodes. */
   private boolean isUsedByReplica() {
-    return cluster.upFrom(layer).stream().anyMatch(Layer.Drbd.class::isInstance);
+    return cluster.upFrom(layer).stream()
+        .anyMatch(above -> above instanceof Layer.Drbd resource && !cluster.isSingle(resource));
   }
 
   static String joined(List<NodeName> nodes) {

@@ -31,7 +31,11 @@ record LayerCommands(Layer layer, Cluster cluster, Engines engines) {
             "cairn plan --target " + name + " --commands",
             "shows the exact commands that apply would run"));
     uses.add(new Use("cairn runbook --target " + name, "writes those commands as a runbook"));
-    cluster.mobility(layer).resource().ifPresent(base -> uses.addAll(moving(base)));
+    cluster
+        .mobility(layer)
+        .resource()
+        .filter(base -> !cluster.isSingle(base))
+        .ifPresent(base -> uses.addAll(moving(base)));
     if (layer instanceof Layer.Address && cluster.isWithoutStorage(layer)) {
       uses.add(new Use("cairn move " + name + " NODE", "moves the address to that node"));
     }

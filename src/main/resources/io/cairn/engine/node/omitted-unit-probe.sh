@@ -5,6 +5,7 @@ judge_replica() { # RESOURCE
   minor=$(sed -n 's/^ *device .*minor \([0-9]*\);.*/\1/p' "/etc/drbd.d/$1.res" | head -n 1)
   case $(grep -s "^ *$minor: " /proc/drbd) in
     *' cs:Connected ro:Primary/'*' ds:UpToDate/UpToDate '* | *' cs:Verify'?' ro:Primary/'*' ds:UpToDate/UpToDate '*) ;;
+    *' ro:Primary/Unknown ds:UpToDate/'*) [ "$(grep -c '^  on ' "/etc/drbd.d/$1.res")" = 1 ] || echo "undeclared-unsynced cairn-primary-$1.service" ;;
     *' ro:Primary/'*) echo "undeclared-unsynced cairn-primary-$1.service" ;;
     *) echo "undeclared-inactive cairn-primary-$1.service" ;;
   esac

@@ -25,7 +25,7 @@ read_minor() {
 }
 
 # select_resource RESOURCE MODE RANK PEER ADDRESSES: fails if the resource is not configured yet.
-#   MODE        manual, automatic, dual (two primaries) or stacked (to a third replica)
+#   MODE        manual, automatic, dual (two primaries), stacked (to a third replica) or single (no peer yet)
 #   RANK        first or second: of the two ends, the one that reports what both see
 #   ADDRESSES   all addresses of the nodes at the other end
 select_resource() {
@@ -220,8 +220,20 @@ check_ban() {
 
 check_bans() { each_resource check_ban; }
 
+check_single() {
+  key=stopped-$resource
+  case $state in
+    *' ro:Primary/'*' ds:UpToDate/'*)
+      ! is_over "$key" || resolve "$key" resource-started "$resource" "$resource is active again" "$self is primary." ;;
+    *)
+      ! is_due "$key" 180 || raise "$key" resource-stopped critical "$resource" "$resource has stopped on $self" \
+        'Its only replica is not primary, or has lost its disk. The layers over it are down.' 'cairn status' ;;
+  esac
+}
+
 check_resource() {
   select_resource "$@" || return 0
+  [ "$mode" != single ] || { check_single; check_suspended; return; }
   # a stacked resource is up on one node of its pair, which reports for both
   if [ "$mode$rank" = stackedfirst ]; then
     case $state in *' ro:'*) ;; *)

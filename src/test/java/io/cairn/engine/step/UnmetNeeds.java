@@ -62,7 +62,7 @@ public record UnmetNeeds(List<Step> steps, Context context) {
       case UP -> seen.stream().allMatch(state -> exists(state) && !state.role().equals("down"));
       case ACTIVE -> seen.stream().allMatch(this::isActive);
       case STOPPED -> seen.stream().allMatch(this::isStopped);
-      case SOURCE_PROVED -> NEVER_HOLDS;
+      case SOURCE_PROVED, SOURCE_READ, START_ALONE_REVOKED -> NEVER_HOLDS;
       case GROWN,
           SHRUNK,
           PREPARED_FOR_GROWTH,

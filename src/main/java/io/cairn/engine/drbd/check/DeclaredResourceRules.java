@@ -26,7 +26,9 @@ public final class DeclaredResourceRules {
     for (Layer.Drbd resource : DeclaredResources.all(cluster)) {
       nodes(resource, cluster).ifPresent(findings::add);
       findings.addAll(placement(resource, cluster));
-      findings.addAll(addresses(resource, cluster));
+      if (!cluster.isSingle(resource)) {
+        findings.addAll(addresses(resource, cluster));
+      }
       rate(resource, cluster).ifPresent(findings::add);
       name(resource).ifPresent(findings::add);
       new WanRules(new ReplicationLink(cluster, resource)).exposed().ifPresent(findings::add);
@@ -37,7 +39,7 @@ public final class DeclaredResourceRules {
 
   private static Optional<Finding> nodes(Layer.Drbd resource, Cluster cluster) {
     List<NodeName> nodes = cluster.nodesOf(resource);
-    return nodes.size() == 2 || resource.pair().isPresent()
+    return nodes.size() <= 2 || resource.pair().isPresent()
         ? Optional.empty()
         : Optional.of(
             Finding.error(Code.DRBD_NO_STACKED_ADDRESS)

@@ -115,6 +115,7 @@ public final class DrbdRules {
     StackedResourceRules.growth(view, context).ifPresent(findings::add);
     findings.addAll(new BackingDiskRules(view, context).findings());
     findings.addAll(external.findings());
+    findings.addAll(new SingleReplicaRules(view, context).findings());
     findings.addAll(new StateRules(view, context).findings());
     GroupRules.split(view.declared(), context).ifPresent(findings::add);
     GroupRules.joinsUnbuilt(view.declared(), context).ifPresent(findings::add);

@@ -4,6 +4,7 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
+import io.cairn.engine.DiskState;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.plan.ReplicaRebuild;
 import io.cairn.engine.drbd.plan.ResourceView;
@@ -36,18 +37,42 @@ public record ReplicaRules(ResourceView view, Context context) {
   }
 
   private Optional<Finding> lostDisk(ResourceView.OnNode on, ProcDrbd.Minor minor) {
-    return minor.disk().local().isDetached() && view.isBroughtUp(on)
-        ? Optional.of(
-            Finding.warning(Code.DRBD_DISKLESS)
-                .at(place(on))
-                .saw("disk " + minor.disk().local(), "UpToDate")
-                .because(
-                    "DRBD detaches a disk after an I/O error. The node now uses the peer's replica only.",
-                    "Look for disk errors. Replace the disk with a blank one, change its path in the file if necessary, and apply."
-                        + " If the disk is sound, attach it again:\n  journalctl --dmesg | grep -i error\n  "
-                        + attach()
-                        + demotion(minor)))
-        : Optional.empty();
+    if (!minor.disk().local().isDetached() || !view.isBroughtUp(on) || view.isSingle()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        hasCurrentPeer(on, minor) ? replaceableDisk(on, minor) : lastDisk(on, minor));
+  }
+
+  /** A disconnected secondary calls itself UpToDate too. */
+  private boolean hasCurrentPeer(ResourceView.OnNode on, ProcDrbd.Minor minor) {
+    return minor.disk().peer() == DiskState.UP_TO_DATE
+        || view.on(view.peerOf(on.node()))
+            .filter(peer -> peer.isPrimary() && peer.isUpToDate())
+            .isPresent();
+  }
+
+  private Finding replaceableDisk(ResourceView.OnNode on, ProcDrbd.Minor minor) {
+    return Finding.warning(Code.DRBD_DISKLESS)
+        .at(place(on))
+        .saw("disk " + minor.disk().local(), "UpToDate")
+        .because(
+            "DRBD detaches a disk after an I/O error. The node now uses the peer's replica only.",
+            "Look for disk errors. Replace the disk with a blank one, change its path in the file if necessary, and apply."
+                + " If the disk is sound, attach it again:\n  journalctl --dmesg | grep -i error\n  "
+                + attach()
+                + demotion(minor));
+  }
+
+  private Finding lastDisk(ResourceView.OnNode on, ProcDrbd.Minor minor) {
+    return Finding.warning(Code.DRBD_DISKLESS)
+        .at(place(on))
+        .saw("disk " + minor.disk().local(), "UpToDate")
+        .because(
+            "DRBD detaches a disk after an I/O error. The peer's replica is not known to be up to date.",
+            "Keep this disk: it may have the only complete copy. Look for its errors, and attach it again:\n  journalctl --dmesg | grep -i error\n  "
+                + attach()
+                + demotion(minor));
   }
 
   /**

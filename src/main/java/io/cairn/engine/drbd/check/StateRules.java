@@ -27,7 +27,7 @@ record StateRules(ResourceView view, Context context) {
     } else {
       bothPrimary().ifPresent(findings::add);
       // the finding about a new node already says that nothing is replicated to it
-      if (ReplicaRebuild.of(view).filter(ReplicaRebuild::isNodeNew).isEmpty()) {
+      if (!view.isSingle() && ReplicaRebuild.of(view).filter(ReplicaRebuild::isNodeNew).isEmpty()) {
         connection().ifPresent(findings::add);
       }
     }
@@ -134,7 +134,8 @@ record StateRules(ResourceView view, Context context) {
   }
 
   private Optional<Finding> noGoodReplica() {
-    boolean isUp = view.isWhole() && view.seen().stream().allMatch(view::isBroughtUp);
+    boolean isUp =
+        view.isWhole() && !view.isSingle() && view.seen().stream().allMatch(view::isBroughtUp);
     boolean isGood =
         view.seen().stream()
             .anyMatch(

@@ -7,7 +7,9 @@ import io.cairn.engine.step.DrbdShell;
 import io.cairn.engine.step.SecretFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Layer;
+import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
+import io.cairn.shell.Script;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -84,6 +86,29 @@ public final class DrbdCommands {
   /** Only after the operator has agreed to discard the peer's later writes. */
   public static Command promoteOutdated(LayerName resource) {
     return Command.exec("drbdadm", "primary", "--force", resource.text());
+  }
+
+  /**
+   * The forced promotion of a new resource. It demotes at once, so that only the unit controls the
+   * role from then on.
+   */
+  public static List<Command> declareUpToDate(LayerName resource) {
+    return List.of(
+        Command.exec("drbdadm", "primary", "--force", resource.text()),
+        Command.exec("drbdadm", "secondary", resource.text()));
+  }
+
+  /**
+   * Precedes {@link #markAlone} on a StandAlone replica. After the first promotion the bitmap has
+   * the just-created identifier, which the marker cannot tell from the 0 of replicas in sync. This
+   * moves it to the history (drbd_nl.c, {@code drbd_adm_new_c_uuid}).
+   */
+  public static Command leaveFirstGeneration(LayerName resource) {
+    return Command.script(
+        """
+        ids=$(drbdadm get-gi %1$s/0 < /dev/null)
+        case ${ids#*:} in 000000000000000[45]:*) drbdadm new-current-uuid %1$s/0 ;; esac"""
+            .formatted(resource));
   }
 
   /** Stops the boot unit first, which would otherwise start everything again. */
@@ -203,10 +228,24 @@ public final class DrbdCommands {
     return Command.exec("drbdadm", "--", "--force", "create-md", resource + "/0");
   }
 
+  /** Fails at an unreadable sector, without harm to the running resource. */
+  public static Command readWhole(DevicePath disk) {
+    return Command.script(
+        Script.resource(DrbdCommands.class, "read-disk.sh")
+            .with("disk", disk.text())
+            .withoutFinalNewline()
+            .text());
+  }
+
   public static Command disconnect(LayerName resource) {
     return Command.script(
         "[ \"$(drbdadm cstate %1$s)\" = StandAlone ] || drbdadm disconnect %1$s"
             .formatted(resource));
+  }
+
+  /** Disconnected, DRBD would keep the last agreed size (drbd_nl.c, {@code drbd_new_dev_size}). */
+  public static Command resizeSingle(LayerName resource) {
+    return Command.exec("drbdadm", "--", "--assume-peer-has-space", "resize", resource.text());
   }
 
   /**

@@ -105,6 +105,21 @@ public final class DrbdConfig {
         .checkedBy("drbdadm", "--config-file", ManagedFile.CANDIDATE, verb);
   }
 
+  /**
+   * The file of a resource without a peer. The parser demands an address; this one only reserves
+   * the port, since nothing listens (drbdadm_parser.c, {@code parse_host_section}).
+   */
+  public static ManagedFile single(
+      LayerName name, MinorPortAllocation.Slot slot, NodeName node, DevicePath disk) {
+    Peer only = new Peer(node, IpAddress.parse("127.0.0.1").orElseThrow(), disk);
+    return ManagedFile.whole(
+            DrbdPaths.resource(name),
+            "resource %s {\n  disk {\n    on-io-error detach;\n  }\n%s}\n"
+                .formatted(name, host(only, slot, -1)))
+        .withMode("0600")
+        .checkedBy("drbdadm", "--config-file", ManagedFile.CANDIDATE, "dump");
+  }
+
   private static String text(Resource resource, Grammar grammar) {
     StringBuilder text = new StringBuilder();
     text.append("resource ").append(resource.name()).append(" {\n");

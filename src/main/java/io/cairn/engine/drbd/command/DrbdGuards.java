@@ -1,9 +1,11 @@
 package io.cairn.engine.drbd.command;
 
+import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
 import io.cairn.engine.step.Guard;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
+import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Shell;
 import java.util.Optional;
@@ -179,6 +181,36 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
   /** The peer is not connected. */
   public Guard isAlone() {
     return inState("the peer does not answer", "*' ro:'*/Unknown' ds:'*");
+  }
+
+  /** The resource file has one host, so DRBD cannot connect. */
+  public Guard hasNoPeer() {
+    return Guard.that(
+        "the resource file names no peer",
+        "[ \"$(grep -c '^  on ' %s)\" = 1 ]".formatted(DrbdPaths.resource(resource)));
+  }
+
+  /** A waiting resource listens, except for a moment between two attempts to connect. */
+  public Guard reachesPeerAt(IpAddress address) {
+    return Guard.that(
+        "the peer answers at %s, TCP port %d".formatted(address, slot.port()),
+        """
+        for _ in 1 2 3 4 5; do
+          ! timeout 5 bash -c ': < /dev/tcp/%s/%d' || exit 0
+          sleep 1
+        done
+        echo 'check the replication link, and any firewall on it'; exit 1"""
+            .formatted(address, slot.port()));
+  }
+
+  /** As {@code GenerationIds.hasNeverSynced}. */
+  public Guard hasNeverSynced() {
+    return Guard.that(
+        "no other node has a complete replica",
+        """
+        ids=$(drbdadm get-gi %s/0 < /dev/null)
+        case $ids in *:000000000000000[45]:0000000000000000:*) ;; *) echo "generation identifiers: $ids"; exit 1 ;; esac"""
+            .formatted(resource));
   }
 
   public Guard isPrimary() {

@@ -127,6 +127,9 @@ public record BackingDiskRename(ResourceView view, Context context) {
   /** The reason why the disk cannot be renamed now. */
   public Optional<String> whyNot() {
     String name = view.name().text();
+    if (view.isSingle()) {
+      return Optional.of(name + " uses the volume, and has no peer to read from meanwhile");
+    }
     if (!view.isWhole()) {
       return Optional.of(name + " uses the volume, and not all of its nodes answer");
     }

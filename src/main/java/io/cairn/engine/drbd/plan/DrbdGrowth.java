@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 
 /**
  * The online resize of a resource whose backing disks grow on both nodes (drbdadm(8), {@code
- * resize}). It needs both replicas in sync, and never uses {@code --assume-peer-has-space} or
+ * resize}). A pair needs both replicas in sync, and never uses {@code --assume-peer-has-space} or
  * {@code --assume-clean}: both disks are measured, and the new area is resynced.
  *
  * <p>Internal metadata is at the end of the disk, and the kernel moves it during the resize; see
@@ -99,6 +99,9 @@ public record DrbdGrowth(ResourceView view, Context context) {
     }
     Size size = target.get();
     NodeName primary = view.active().getFirst();
+    if (view.isSingle()) {
+      return List.of(resizeSingle(primary, size));
+    }
     List<Step> steps = new ArrayList<>();
     if (!isSettled()) {
       steps.add(settle(primary));
@@ -160,27 +163,42 @@ public record DrbdGrowth(ResourceView view, Context context) {
     return context.device(context.cluster().below(view.declared(), node), node);
   }
 
-  private Step.Builder tell(NodeName node, Size grown) {
+  private Step.Builder resizing(NodeName node, Size grown) {
     DevicePath disk = disk(node);
-    Size has = now().orElseThrow();
     return Step.layer(view.name(), "resize", node)
-        .says(
-            "Tell DRBD that the local backing disk has space for " + grown.beside(has),
-            "the resource has %s, and grows once the disks of both nodes have the space"
-                .formatted(has.beside(grown)))
         .mark(PlanSymbol.CHANGE)
         .guard(view.guards().isTheOneMeant())
         .guard(view.guards().isBackedBy(disk))
         .guard(hasCapacity(disk, grown))
+        .needs(context.belowGrown(view.declared(), node))
+        .needs(prepared());
+  }
+
+  private Step resizeSingle(NodeName node, Size grown) {
+    return resizing(node, grown)
+        .says("Grow the resource to " + grown, "its backing disk has the space")
+        .guard(view.guards().hasNoPeer())
+        .runs(DrbdCommands.resizeSingle(view.name()), MetadataOffsetMarker.forget(view.name()))
+        .check(hasSize(grown))
+        .needs(Condition.active(view.name(), node))
+        .provides(Condition.grown(view.name(), node))
+        .build();
+  }
+
+  private Step.Builder tell(NodeName node, Size grown) {
+    Size has = now().orElseThrow();
+    return resizing(node, grown)
+        .says(
+            "Tell DRBD that the local backing disk has space for " + grown.beside(has),
+            "the resource has %s, and grows once the disks of both nodes have the space"
+                .formatted(has.beside(grown)))
         .guard(view.guards().isConnected())
         .runs(
             view.waits().sync(),
             DrbdCommands.resize(view.name()),
             MetadataOffsetMarker.forget(view.name()))
         .check(view.guards().isConnected())
-        .needs(context.belowGrown(view.declared(), node))
         .needs(settled(view.name()))
-        .needs(prepared())
         .provides(backingSizeKnown(node));
   }
 

@@ -237,7 +237,7 @@ public record DrbdOperations(ResourceView view, Context context) {
   /** Waits on the primary until no write is in flight. */
   public List<Step> drain() {
     return view.seen().stream()
-        .filter(ResourceView.OnNode::isPrimary)
+        .filter(on -> on.isPrimary() && !view.isSingle())
         .map(
             on ->
                 Step.layer(view.name(), "drain", on.node())

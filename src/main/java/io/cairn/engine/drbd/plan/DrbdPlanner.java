@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The planner for one resource on its two nodes. */
+/** The planner for one resource on its nodes. */
 public final class DrbdPlanner {
   private final ResourceView view;
   private final Context context;
@@ -53,6 +53,10 @@ public final class DrbdPlanner {
     steps.addAll(setup.steps());
     steps.addAll(newName.settle());
     view.seen().forEach(this::bringUp);
+    if (view.isSingle()) {
+      steps.addAll(new SingleReplica(view, context).steps());
+      return List.copyOf(steps);
+    }
     connect();
     synchronise();
     boolean isBeingBuilt = isApart() || !(firstSync instanceof InitialSync.NotNeeded);
@@ -135,7 +139,7 @@ public final class DrbdPlanner {
               .check(address.isThere())
               .check(view.guards().isUp())
               .build());
-    } else if (on.isStandAlone()) {
+    } else if (on.isStandAlone() && !view.isSingle()) {
       steps.add(
           upStep(on, "Connect to the peer", "the resource is StandAlone")
               .mark(PlanSymbol.CHANGE)
@@ -246,16 +250,10 @@ public final class DrbdPlanner {
         .build();
   }
 
-  /**
-   * The only forced promotion outside a failover. It demotes at once, so that only the unit
-   * controls the role from then on.
-   */
   private Step syncFrom(InitialSync.From from) {
     return firstSyncStep("first-sync", from.source())
         .says("Start the initial sync, from this node to " + view.peerOf(from.source()), from.why())
-        .runs(
-            Command.exec("drbdadm", "primary", "--force", view.name().text()),
-            Command.exec("drbdadm", "secondary", view.name().text()))
+        .runs(DrbdCommands.declareUpToDate(view.name()))
         .check(view.guards().isUpToDateHere())
         .build();
   }

@@ -156,9 +156,11 @@ public final class PrimaryPlacement {
         .build();
   }
 
-  /** Promotes the resource while the peer is connected and secondary. */
+  /** Promotes the resource while its peer, if it has one, is connected and secondary. */
   public static Step promote(ResourceView view, NodeName node, String why) {
-    return connectedPromotion(view, node, why).build();
+    return view.isSingle()
+        ? SingleReplica.promote(view, node, why)
+        : connectedPromotion(view, node, why).build();
   }
 
   private static Step.Builder connectedPromotion(ResourceView view, NodeName node, String why) {
@@ -168,7 +170,7 @@ public final class PrimaryPlacement {
         .runs(DrbdCommands.mark(view.name()), DrbdCommands.promote(view.name()));
   }
 
-  private static Step.Builder promotion(ResourceView view, NodeName node, String why) {
+  static Step.Builder promotion(ResourceView view, NodeName node, String why) {
     return Step.layer(view.name(), "promote", node)
         .says("Promote " + view.name(), why)
         .guard(view.guards().isTheOneMeant())

@@ -34,7 +34,13 @@ record RebuildSource(ReplicaRebuild rebuild, Context context) {
         && !view().needsInsertion()
         && !context.isAdopting()
         && !context.acceptsLoss(view().declared())
+        && !isFirstReplica()
         && !hasLastingProof();
+  }
+
+  private boolean isFirstReplica() {
+    return view().isConfiguredSingle(rebuild.from().node())
+        && rebuild.from().ids().filter(GenerationIds::hasNeverSynced).isPresent();
   }
 
   /**

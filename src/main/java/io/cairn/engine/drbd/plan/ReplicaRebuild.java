@@ -7,7 +7,6 @@ import io.cairn.engine.Context;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.GenerationIds;
-import io.cairn.engine.drbd.state.HolderMark;
 import io.cairn.engine.drbd.state.Metadata;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.PlanSymbol;
@@ -109,7 +108,7 @@ public record ReplicaRebuild(ResourceView view, ResourceView.OnNode from, Resour
         .at(Location.of(view.name()))
         .saw(why() + ", and only " + from.node() + " has the data", "a replica on both nodes")
         .because(
-            (from.isPrimary()
+            (from.isPrimary() || view.isConfiguredSingle(from.node())
                     ? ""
                     : "Writes made on "
                         + to.node()
@@ -191,11 +190,7 @@ public record ReplicaRebuild(ResourceView view, ResourceView.OnNode from, Resour
   /** Revokes the primary's permission to start alone, once both replicas are in sync. */
   Optional<Step> revokeStartAlone(Condition copied) {
     boolean mayStartAlone =
-        from.isPrimary()
-            && from.known()
-                .mark()
-                .filter(mark -> mark.reach() == HolderMark.Reach.ALONE)
-                .isPresent();
+        from.isPrimary() && !view.isConfiguredSingle(from.node()) && from.mayStartAlone();
     NodeName node = from.node();
     return mayStartAlone
         ? Optional.of(

@@ -65,7 +65,9 @@ final class ResourceSetup {
   List<Step> steps() {
     List<Step> steps = new ArrayList<>(secrets());
     for (ResourceView.OnNode on : view.everywhere()) {
-      configure(on).ifPresent(steps::add);
+      configure(on)
+          .map(step -> new FirstPeer(view, on, context).around(step))
+          .ifPresent(steps::addAll);
       boolean isToBeMade =
           switch (on.known().disk().metadata()) {
             case Metadata.None _, Metadata.OutOfReach _ -> view.seen().contains(on);
@@ -133,6 +135,9 @@ final class ResourceSetup {
 
   /** The resource's file as it should be on that node. */
   ManagedFile file(ResourceView.OnNode on) {
+    if (view.isSingle()) {
+      return DrbdConfig.single(view.name(), view.slot(), on.node(), disk(on.node()));
+    }
     List<DrbdConfig.Peer> peers = view.near().isPresent() ? endsFor(on.node()) : ends();
     return DrbdConfig.resource(
         new DrbdConfig.Resource(
@@ -223,7 +228,7 @@ final class ResourceSetup {
     whyWritten(on)
         .ifPresent(
             reason -> {
-              why.add(reason + "; resync up to " + rate());
+              why.add(view.isSingle() ? reason : reason + "; resync up to " + rate());
               if (on.minor().isPresent()) {
                 commands.add(noteChange());
               }

@@ -8,6 +8,7 @@ import io.cairn.engine.drbd.state.BackingContent;
 import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.GenerationIds;
+import io.cairn.engine.drbd.state.HolderMark;
 import io.cairn.engine.drbd.state.Metadata;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
 import io.cairn.engine.drbd.state.ProcDrbd;
@@ -82,6 +83,11 @@ public record ResourceView(
 
     public boolean isUpToDate() {
       return minor.filter(ProcDrbd.Minor::isUpToDate).isPresent();
+    }
+
+    /** Whether the holder marker allows a promotion at boot without the peer. */
+    boolean mayStartAlone() {
+      return known.mark().filter(mark -> mark.reach() == HolderMark.Reach.ALONE).isPresent();
     }
 
     /** Whether the resource is up without a local disk, as after an I/O error. */
@@ -283,9 +289,19 @@ public record ResourceView(
     return declared.name();
   }
 
-  /** Whether both endpoints answered; otherwise nothing is planned. */
+  /** Whether the resource is declared without a peer. */
+  public boolean isSingle() {
+    return nodes.size() == 1;
+  }
+
+  /** Whether the node's resource file names no peer, whatever is declared now. */
+  public boolean isConfiguredSingle(NodeName node) {
+    return file(node).filter(file -> file.isOurs() && file.ends().size() == 1).isPresent();
+  }
+
+  /** Whether all endpoints answered; otherwise nothing is planned. */
   public boolean isWhole() {
-    return nodes.size() == 2 && seen.size() == 2;
+    return nodes.size() <= 2 && seen.size() == nodes.size();
   }
 
   public Optional<OnNode> on(NodeName node) {

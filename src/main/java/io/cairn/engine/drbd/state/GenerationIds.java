@@ -56,6 +56,16 @@ public record GenerationIds(
     return !same(bitmap, 0);
   }
 
+  /**
+   * Whether the replica has data, but has never completed a resync. Its beginning and its end each
+   * push the just-created identifier further back (drbd_main.c, {@code drbd_uuid_set}).
+   */
+  public boolean hasNeverSynced() {
+    return olderHistory == 0
+        && tracksChanges()
+        && same(youngerHistory == 0 ? bitmap : youngerHistory, JUST_CREATED);
+  }
+
   /** Whether both replicas have the same generation. */
   public boolean isSameAs(GenerationIds other) {
     return same(current, other.current);

@@ -16,7 +16,7 @@ public record HolderMark(String since, Reach reach) {
   public enum Reach {
     /** Only together with the peer. */
     WITH_PEER,
-    /** Also without the peer, which an operator has confirmed to be dead. */
+    /** Also without the peer: an operator has confirmed it to be dead, or there is none yet. */
     ALONE
   }
 

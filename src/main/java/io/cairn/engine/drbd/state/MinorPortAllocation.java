@@ -77,16 +77,27 @@ public record MinorPortAllocation(Map<LayerName, Slot> slots) {
       kept(resource.name(), cluster.nodesOf(resource), files)
           .ifPresentOrElse(slot -> slots.put(resource.name(), slot), () -> fresh.add(resource));
     }
+    slots.forEach(
+        (name, slot) ->
+            where((Layer.Drbd) cluster.layer(name), cluster, taken)
+                .forEach(node -> node.add(slot)));
     for (Layer.Drbd resource : fresh) {
-      List<Taken> where =
-          cluster.nodesOf(resource).stream()
-              .flatMap(node -> Stream.ofNullable(taken.get(node)))
-              .toList();
+      List<Taken> where = where(resource, cluster, taken);
       Slot slot = lowest(where);
       where.forEach(node -> node.add(slot));
       slots.put(resource.name(), slot);
     }
     return new MinorPortAllocation(slots);
+  }
+
+  /** Any node may become the peer of a single replica. */
+  private static List<Taken> where(
+      Layer.Drbd resource, Cluster cluster, Map<NodeName, Taken> taken) {
+    return cluster.isSingle(resource)
+        ? List.copyOf(taken.values())
+        : cluster.nodesOf(resource).stream()
+            .flatMap(node -> Stream.ofNullable(taken.get(node)))
+            .toList();
   }
 
   private static Taken taken(Optional<DrbdFacts> facts, List<ResourceFile> files) {

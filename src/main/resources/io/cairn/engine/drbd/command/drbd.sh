@@ -46,6 +46,18 @@ await_disk() {
   [ -b "$1" ] || say "backing device $1 does not exist"
 }
 
+# The resource has no peer yet, and so cannot connect.
+is_single() { [ "$(grep -c '^  on ' "/etc/drbd.d/$resource.res")" = 1 ]; }
+
+# 'drbdadm adjust' needs a peer (drbdadm_parser.c, set_peer_in_resource).
+attach_single() {
+  case $(state) in
+    *' ds:'[!D]*) return 0 ;;
+    '') drbdadm new-resource "$resource"; drbdadm new-minor "$resource/0" ;;
+  esac
+  drbdadm attach "$resource"
+}
+
 up() {
   modprobe drbd
   # while the resource was down here, the peer may have taken over
@@ -53,7 +65,7 @@ up() {
   await_disk "$(drbdadm sh-ll-dev "$resource")"
   [ ! -e "/dev/mapper/$former" ] || let_go
   case $(state) in *' ds:'[!D]*) ;; *) find_metadata ;; esac
-  masked drbdadm adjust "$resource"
+  if is_single; then attach_single; else masked drbdadm adjust "$resource"; fi
   rm -f "$changed"
 }
 
@@ -153,7 +165,7 @@ secondary() {
 }
 
 # Starts the layers over the resource again, only on the node that was active. Without the peer, only
-# if an operator has declared the peer dead. Never forces anything.
+# if an operator has declared the peer dead, or there has never been one. Never forces anything.
 boot() {
   begun=$(date +%s)
   told=0
@@ -166,7 +178,7 @@ boot() {
       *' ro:Primary/'*) ready=yes ;;
       *' ro:Secondary/Primary '*) give_up 'the other node is primary' ;;
       *' ro:Secondary/Unknown ds:UpToDate/'* | *' ds:UpToDate/Diskless '* | *' ds:UpToDate/Failed '*)
-        if [ "$now" -ge 30 ] && may_start_alone; then ready=yes; fi ;;
+        if { [ "$now" -ge 30 ] || is_single; } && may_start_alone; then ready=yes; fi ;;
       *' ro:Secondary/Secondary ds:UpToDate/'*) ready=yes ;;
       # After both lost power, either replica may count as newer. The peer has priority if it also
       # claims the resource; otherwise this node is promoted, and reads from the peer where necessary.

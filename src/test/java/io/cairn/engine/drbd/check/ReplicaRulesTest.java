@@ -86,6 +86,19 @@ class ReplicaRulesTest {
     return stack;
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "Connected ro:Primary/Secondary ds:Diskless/UpToDate, Replace the disk",
+    "Connected ro:Primary/Secondary ds:Diskless/Inconsistent, Keep this disk",
+    "WFConnection ro:Primary/Unknown ds:Diskless/DUnknown, Keep this disk"
+  })
+  void advisesABlankDiskOnlyBesideACurrentPeer(String state, String advice) {
+    assertThat(ENGINE.check(inState("cs:" + state, "r-----").context()))
+        .filteredOn(finding -> finding.code().equals("DRBD-25"))
+        .singleElement()
+        .satisfies(finding -> assertThat(finding.correction()).contains(advice));
+  }
+
   @Test
   void showsSuspendedIoAsFailed() {
     Stack stack = inState("cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate", "s-----");

@@ -95,9 +95,11 @@ class NodeScriptTest {
   }
 
   private String up(Path bin, Path roles, String resource) throws Exception {
+    Files.writeString(folder.resolve(resource + ".res"), "  on n1 {\n  }\n  on n2 {\n  }\n");
     String script =
         NodeScript.file()
             .text()
+            .replace("/etc/drbd.d", folder.toString())
             .replace("/var/lib/cairn/drbd", roles.toString())
             .replace("-b \"$1\"", "-e \"$1\"")
             .replace("/proc/[0-9]*/comm", folder + "/comm*");
