@@ -36,7 +36,7 @@ final class SurveyReplies {
             new LayerName("r0"),
             new MinorPortAllocation.Slot(0, 7788),
             node.name(),
-            new DevicePath("/dev/vdc"));
+            new DevicePath("/dev/disk/by-id/virtio-data"));
     Map<String, String> replies = new HashMap<>(of(world, node, node));
     replies.put(
         DrbdFacts.FILES_PROBE,

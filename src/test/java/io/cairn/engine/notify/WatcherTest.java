@@ -64,6 +64,24 @@ class WatcherTest {
   }
 
   @Test
+  void aSingleReplicaMissesNoPeerButReportsItsDisk() throws IOException {
+    assertThat(
+            run(
+                MANUAL.replace("prefer: db1", "nodes: [db1], peer: later"),
+                "db1",
+                """
+            drbd StandAlone Primary/Unknown UpToDate/DUnknown; pass 300
+            drbd StandAlone Primary/Unknown Diskless/DUnknown; pass 300
+            drbd StandAlone Primary/Unknown UpToDate/DUnknown; pass 90
+            """))
+        .isEqualTo(
+            """
+            480 critical resource-stopped: r0 has stopped on db1 [cairn status]
+            655 ok resource-started: r0 is active again []
+            """);
+  }
+
+  @Test
   void theFencedNodeReportsNothingWhenItReturns() throws IOException {
     assertThat(
             run(
