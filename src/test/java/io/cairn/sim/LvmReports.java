@@ -31,7 +31,8 @@ final class LvmReports {
   private interface Row extends Function<String, String> {}
 
   private static Call.Words words(Call call) {
-    return call.words("--reportformat", "--units", "--options", "--select", "--config");
+    return call.words(
+        "--reportformat", "--units", "--options", "--select", "--config", "--separator");
   }
 
   private static Answer report(
@@ -45,7 +46,13 @@ final class LvmReports {
         words.value("--reportformat").filter("json"::equals).isPresent()
             ? json(kind, columns, chosen)
             : chosen.stream()
-                .map(row -> columns.stream().map(row).collect(Collectors.joining(" ", "  ", "\n")))
+                .map(
+                    row ->
+                        columns.stream()
+                            .map(row)
+                            .collect(
+                                Collectors.joining(
+                                    words.value("--separator").orElse(" "), "  ", "\n")))
                 .collect(Collectors.joining());
     return new Answer.CommandResult(
         0, out, warnings.isEmpty() ? "" : String.join("\n", warnings) + "\n");
@@ -64,12 +71,16 @@ final class LvmReports {
                 .collect(Collectors.joining(",")));
   }
 
-  /** The selections that the product asks for: comparisons of texts, all of which must hold. */
+  /** The selections that the product asks for: comparisons, all of which must hold. */
   private static boolean is(Row row, String selection) {
     for (String part : selection.split(" && ")) {
-      String[] sides = part.split("!?=", 2);
-      boolean equal = row.apply(sides[0]).equals(sides[1].replace("\"", ""));
-      if (equal == part.contains("!=")) {
+      String[] sides = part.split("!?=|>", 2);
+      String value = row.apply(sides[0]);
+      boolean holds =
+          part.contains(">")
+              ? Long.parseLong(value) > Long.parseLong(sides[1])
+              : value.equals(sides[1].replace("\"", "")) != part.contains("!=");
+      if (!holds) {
         return false;
       }
     }
@@ -138,6 +149,9 @@ final class LvmReports {
           group
               .map(VolumeGroup::name)
               .orElse(volume.isPresent() && lvm.isOrphanInUse(seen) ? "[unknown]" : "");
+      case "pv_count" -> Integer.toString(group.map(g -> g.members().size()).orElse(0));
+      // the simulated devices have no numbers of their own
+      case "pv_major", "pv_minor" -> "-1";
       case "pv_attr" -> group.isPresent() ? "a--" : "---";
       case "dev_size" -> Long.toString(seen.block().size());
       case "pv_size" ->
