@@ -7,6 +7,7 @@ import io.cairn.cli.Typed;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Finding.Severity;
 import io.cairn.engine.Engines;
+import io.cairn.engine.step.Step;
 import io.cairn.operate.Apply;
 import io.cairn.operate.Move;
 import io.cairn.plan.Planner;
@@ -156,6 +157,23 @@ final class SingleReplicaTest {
       scenario.declare(both, "they replicate to each other");
       assertThat(scenario.apply()).isInstanceOf(Apply.Outcome.Applied.class);
       scenario.mustBeWhole();
+    }
+  }
+
+  @Test
+  void everyDiskIsReadBeforeAnyResourceRequiresItsPeer() {
+    String second = "  r1: { type: drbd, over: /dev/disk/by-id/virtio-other%s }\n";
+    try (Scenario scenario = single()) {
+      scenario.declare(PAIR + second.formatted(""), "both servers have both disks");
+      scenario.declare(SINGLE + second.formatted(", peer: later"), "one has two resources");
+      scenario.apply();
+      scenario.declare(PAIR + second.formatted(""), "the second server has arrived");
+
+      assertThat(Planner.plan(scenario.survey()).plan().steps())
+          .extracting(Step::id)
+          .containsSubsequence("r1/read-source@one", "r0/require-peer@one")
+          .containsSubsequence("r0/read-source@one", "r1/require-peer@one");
+      assertThat(scenario.apply()).isInstanceOf(Apply.Outcome.Applied.class);
     }
   }
 

@@ -2,14 +2,18 @@ package io.cairn.engine.drbd.plan;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.command.DrbdCommands;
+import io.cairn.engine.drbd.state.MinorPortAllocation;
 import io.cairn.engine.drbd.state.ReplicationLink;
 import io.cairn.engine.step.Condition;
+import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The order in which a {@link SingleReplica} learns of its peer. The new replica is up and
@@ -20,22 +24,29 @@ record FirstPeer(ResourceView view, ResourceView.OnNode on, Context context) {
   /** The step that writes this node's resource file, with the steps that must precede it. */
   List<Step> around(Step configure) {
     NodeName node = on.node();
-    if (view.isSingle() || !view.isConfiguredSingle(node)) {
+    if (!getsPeer(view)) {
       return List.of(configure);
     }
     NodeName peer = view.peerOf(node);
     Condition readable = LayerCondition.SOURCE_READ.of(view.name(), node);
+    Guard reachesPeer =
+        view.guards()
+            .reachesPeerAt(
+                new ReplicationLink(context.cluster(), view.declared())
+                    .address(peer)
+                    .orElseThrow());
     Step read =
         Step.layer(view.name(), "read-source", node)
             .says(
                 "Read the whole backing disk",
                 "in the initial sync, one bad sector would stop the workloads")
+            .guard(reachesPeer)
             .runs(DrbdCommands.readWhole(context.deviceBelow(view.declared(), node)))
             .needs(context.belowReady(view.declared(), node))
             .needs(DrbdPlanner.up(view.name(), peer))
             .provides(readable)
             .build();
-    Step later = configure.also(Set.of(readable), Set.of());
+    Step later = configure.also(allRead(), Set.of());
     if (!on.mayStartAlone()) {
       return List.of(read, later);
     }
@@ -47,16 +58,26 @@ record FirstPeer(ResourceView view, ResourceView.OnNode on, Context context) {
                 "Require " + peer + " for a promotion at boot",
                 "a peer can take over, and get newer data")
             .mark(PlanSymbol.CHANGE)
-            .guard(
-                view.guards()
-                    .reachesPeerAt(
-                        new ReplicationLink(context.cluster(), view.declared())
-                            .address(peer)
-                            .orElseThrow()))
+            .guard(reachesPeer)
             .runs(DrbdCommands.mark(view.name()))
             .needs(later.needs())
             .provides(revoked)
             .build(),
         later.also(Set.of(revoked), Set.of()));
+  }
+
+  /** A read takes hours, and meanwhile each resource of the node must still start at boot. */
+  private Set<Condition> allRead() {
+    return context.cluster().bottomUpOn(on.node()).stream()
+        .filter(Layer.Drbd.class::isInstance)
+        .map(Layer.Drbd.class::cast)
+        .map(resource -> ResourceView.of(resource, context, MinorPortAllocation.in(context)))
+        .filter(this::getsPeer)
+        .map(each -> LayerCondition.SOURCE_READ.of(each.name(), on.node()))
+        .collect(Collectors.toSet());
+  }
+
+  private boolean getsPeer(ResourceView resource) {
+    return !resource.isSingle() && resource.isConfiguredSingle(on.node());
   }
 }
