@@ -87,6 +87,61 @@ final class OmittedAndEditedTest {
         .isEqualTo(isRefused);
   }
 
+  /** The nodes have an hourly and a daily schedule. */
+  @ParameterizedTest
+  @CsvSource({"true, active, 0", "true, inactive, 1", "true, '', 1", "false, active, 2"})
+  void eachNodeRunsTheDeclaredSchedulesBelowAnOmittedResource(
+      boolean hourly, String peersTimer, int refused, @TempDir Path scratch) throws Exception {
+    String disk =
+        "layers: { disk: { type: thin, over: pool, size: 10G, snapshots: [%s{ every: 1d, keep: 7 }] } }";
+    ClusterTree both = file("machine/applied").with(disk.formatted("{ every: 1h, keep: 2 }, "));
+    ClusterTree edited = hourly ? both : file("machine/applied").with(disk.formatted(""));
+    String timer = "Id=cairn-snapshots-disk.timer\nActiveState=";
+    Context context =
+        applied("machine/applied", both, scratch)
+            .withReply(new NodeName("host1"), "snapshots:timers", _ -> timer + "active")
+            .withReply(
+                new NodeName("host2"),
+                "snapshots:timers",
+                _ -> peersTimer.isEmpty() ? "" : timer + peersTimer)
+            .seenWith(edited.withoutLayer("r0").cluster().orElseThrow());
+
+    assertThat(refusals(context))
+        .filteredOn(it -> it.contains("snapshots are not taken"))
+        .hasSize(refused);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"r0, 0", "other, 1"})
+  void anOmittedResourceWithoutAPrimitiveHasNoFailoverUnlessItIsStacked(
+      String stacked, int warnings, @TempDir Path scratch) throws Exception {
+    NodeName db1 = new NodeName("db1");
+    ClusterTree file = file("automatic/witness");
+    AppliedFiles nodes =
+        applied("automatic/witness", file, scratch)
+            .withReply(
+                db1,
+                "pacemaker:simulation",
+                _ -> "<result><fencing_action target=\"db1\"/></result>")
+            .withReply(
+                db1,
+                "file:/usr/lib/ocf/resource.d/cairn/stack",
+                agent -> agent + " exec env upper=" + stacked + " stack=");
+    for (NodeName node : List.of(db1, new NodeName("db2"))) {
+      for (String probe : List.of("pacemaker:status", "pacemaker:configuration")) {
+        nodes = nodes.withReply(node, probe, xml -> xml.replace("cairn-r0", "cairn-r1"));
+      }
+    }
+    ClusterTree other =
+        file.withoutLayer("r0")
+            .with(
+                "layers: { r1: { type: drbd, over: /dev/disk/by-id/virtio-more, nodes: [db1, db2] } }");
+
+    assertThat(Planner.findings(nodes.seenWith(other.cluster().orElseThrow())))
+        .filteredOn(finding -> finding.code().equals("HA-30"))
+        .hasSize(warnings);
+  }
+
   @Test
   void standbyDoesNotMoveAResourceThatPacemakerNeverGot(@TempDir Path scratch) throws Exception {
     Context context =

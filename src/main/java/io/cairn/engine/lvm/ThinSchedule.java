@@ -2,7 +2,9 @@ package io.cairn.engine.lvm;
 
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
+import io.cairn.engine.OmittedLayers;
 import io.cairn.engine.OmittedUser;
+import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.SnapshotVolume;
@@ -121,19 +123,34 @@ record ThinSchedule(Layer.ThinVolume volume, Cluster cluster) {
       return List.of();
     }
     Optional<OmittedUser> omitted = OmittedUser.resourceOver(volume, context);
-    if (omitted.isPresent()
-        && omitted.get().node().equals(node)
-        && !units().runsSchedules(facts.node())) {
+    if (omitted.isPresent() && lacksSchedules(node, context)) {
       return List.of(
           omitted
               .get()
               .refusal(
-                  "The declared snapshots are not taken, and their schedule must know the resource."));
+                  "The declared snapshots are not taken on %s, and their schedule must know the resource."
+                      .formatted(node)));
     }
     SnapshotTimers timers = SnapshotTimers.of(facts.node());
     return resources().stream().allMatch(resource -> isPrimary(resource, node, context))
         ? timers.findings(volume, node, period -> last(period, context, facts))
         : timers.failures(volume, node);
+  }
+
+  /** Below an omitted resource. If two other nodes have the timer, this is the third replica. */
+  private boolean lacksSchedules(NodeName node, Context context) {
+    long others =
+        cluster.nodesOf(volume).stream()
+            .filter(other -> !other.equals(node))
+            .filter(other -> context.facts(other).stream().allMatch(this::hasTimer))
+            .count();
+    NodeFacts facts = context.facts(node).orElseThrow();
+    return OmittedLayers.on(node, context).resources().findAny().isPresent()
+        && (hasTimer(facts) ? !units().runsSchedules(facts) : others < 2);
+  }
+
+  private boolean hasTimer(NodeFacts facts) {
+    return SnapshotTimers.of(facts).isThere(volume.name());
   }
 
   private static boolean isPrimary(Layer resource, NodeName node, Context context) {

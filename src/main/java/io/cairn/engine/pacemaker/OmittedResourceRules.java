@@ -44,8 +44,17 @@ record OmittedResourceRules(Context context, Members members) {
             node ->
                 OmittedLayers.activeOn(node, context)
                     .filter(unit -> !OmittedUnitReport.on(node, context).has(Fault.UNSYNCED, unit))
-                    .filter(unit -> seen.has(id(unit)) && !seen.isUnmanaged(id(unit)))
+                    .filter(unit -> !isStacked(unit, node) && !seen.isUnmanaged(id(unit)))
                     .flatMap(unit -> noFailover(unit, node).stream()));
+  }
+
+  /** A stacked resource has no primitive: it fails over with its lower resource. */
+  private boolean isStacked(InstalledUnit resource, NodeName node) {
+    return context
+        .facts(node)
+        .flatMap(facts -> facts.file(Scripts.STACK_AGENT).found())
+        .filter(agent -> StackedPairAgent.hasUpper(agent, resource.layer().orElseThrow()))
+        .isPresent();
   }
 
   /** Why an omitted resource may stop if the node goes into standby. */

@@ -45,6 +45,11 @@ final class StackedPairAgent {
     return agent.contains("  :" + lower + ":start | ");
   }
 
+  /** The same for an upper resource. */
+  static boolean hasUpper(String agent, String upper) {
+    return agent.contains(" exec env upper=" + upper + " ");
+  }
+
   /** Runs before Cairn changes anything, since Cairn may make the third node primary. */
   static List<Command> forget(List<Layer.Drbd> resources, Cluster cluster) {
     return resources.stream()

@@ -23,6 +23,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * The timer and the service with which a node takes a layer's scheduled snapshots
@@ -43,6 +45,8 @@ public record SnapshotUnits(
    * The longest delay of a snapshot that was skipped because Cairn was working or the node was off.
    */
   private static final Duration LONGEST = Duration.ofMinutes(15);
+
+  private static final Pattern SCHEDULE = Pattern.compile("\\w+:\\d+:\\d+");
 
   public SnapshotUnits {
     arguments = List.copyOf(arguments);
@@ -148,7 +152,8 @@ public record SnapshotUnits(
         && facts
             .file(Units.path(service(layer.name())))
             .found()
-            .filter(text -> text.contains(" " + Shell.join(schedules()) + "\n"))
+            .map(text -> SCHEDULE.matcher(text).results().map(MatchResult::group).toList())
+            .filter(schedules()::equals)
             .isPresent();
   }
 
