@@ -1,4 +1,7 @@
-/** The read-only HTTP server of {@code cairn serve}. docs/web.md describes its access checks. */
+/**
+ * The HTTP server of {@code cairn serve}. It shows the cluster, and with {@code --allow-changes}
+ * also changes it. docs/web.md describes its access checks.
+ */
 @NullMarked
 package io.cairn.web;
 
