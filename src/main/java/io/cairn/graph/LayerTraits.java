@@ -81,7 +81,10 @@ public final class LayerTraits {
     };
   }
 
-  /** Which data of the layer a backup needs. */
+  /**
+   * Which data of the layer a backup needs. The cases name each workload, and no interface of
+   * theirs, so that a new one cannot go without a backup unnoticed.
+   */
   public static BackupData backupData(Layer layer) {
     return switch (layer) {
       case Layer.FileSystem _ -> BackupData.FILES;
@@ -92,9 +95,13 @@ public final class LayerTraits {
           Layer.Partition _,
           Layer.Raid _,
           Layer.VolumeGroup _,
-          Layer.ThinPool _,
-          Layer.Top _ ->
+          Layer.ThinPool _ ->
           BackupData.NONE;
+      // their data is backed up with the layers below
+      case Layer.Lxc _, Layer.Service _, ComposeApp _, Layer.Export _, Timer _ -> BackupData.NONE;
+      // its files are backed up through its mount
+      case GlusterVolume _ -> BackupData.NONE;
+      case Layer.Address _ -> BackupData.NONE;
     };
   }
 
@@ -109,7 +116,13 @@ public final class LayerTraits {
           Layer.Lvm _,
           Layer.Drbd _,
           Layer.FileSystem _,
-          Layer.Top _ ->
+          Layer.Lxc _,
+          Layer.Machine _,
+          Layer.Service _,
+          ComposeApp _,
+          Timer _,
+          GlusterVolume _,
+          Layer.GlusterMount _ ->
           false;
     };
   }
