@@ -313,6 +313,7 @@ public enum Code implements MessageCode {
   LVM_EXISTING_LV_UNAVAILABLE(
       "LVM-53", POSSIBLE, "Existing logical volume not found, or not active"),
   LVM_NO_SPACE_FOR_INITRAMFS("LVM-54", POSSIBLE, "No space to rebuild the initramfs"),
+  LVM_RESTORE_INTERRUPTED("LVM-55", POSSIBLE, "Restored volume still has its temporary name"),
 
   LXC_RUNS_TWICE("LXC-01", POSSIBLE, "Container running on two nodes"),
   LXC_ROOTFS_MISSING("LXC-02", POSSIBLE, "Container root file system missing"),

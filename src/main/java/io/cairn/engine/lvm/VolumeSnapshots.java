@@ -8,6 +8,7 @@ import io.cairn.engine.lvm.plan.VgPlanner;
 import io.cairn.engine.lvm.sizing.SnapshotCowSize;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
+import io.cairn.engine.lvm.state.RestoredCopy;
 import io.cairn.engine.lvm.state.SnapshotVolume;
 import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.engine.snapshot.Snapshot;
@@ -272,6 +273,13 @@ public record VolumeSnapshots(Layer volume, NodeName node, Context context) {
                   .formatted(name, volume.name()),
               "For its purpose, see " + Manual.SOURCE_DIED + "."));
     }
+    if (facts().filter(copy()::awaitsRename).isPresent()) {
+      return Optional.of(
+          new Obstacle(
+              "An interrupted restore has left %s under a temporary name on %s."
+                  .formatted(volume.name(), node),
+              "'cairn plan' shows the commands that rename the volume."));
+    }
     Optional<Lv> there = observed(volume.name().text());
     Optional<Lv> snapshot = observed(nameOf(name));
     if (there.isEmpty() || snapshot.isEmpty()) {
@@ -302,32 +310,18 @@ public record VolumeSnapshots(Layer volume, NodeName node, Context context) {
   }
 
   /**
-   * Rolls back by merging the snapshot into its origin, which keeps its name and tags (lvconvert(8)
-   * {@code --merge}). A merge consumes the snapshot, so it is retaken at once with the same
-   * content. The volume must not be in use.
+   * Rolls the volume back. It keeps its name, its tags and the snapshot, and must not be in use.
    *
    * @param keep the snapshot name under which a thin volume's current content is kept; a thick
    *     volume has no space for that. If it exists, an interrupted rollback has taken it
    */
   public Step rollBack(SnapshotName name, SnapshotName keep) {
     String snapshot = nameOf(name);
-    String here = path(volume.name().text());
     String keeping =
         isThin() && !has(keep)
             ? create(nameOf(keep), SnapshotTags.NOW, Optional.empty(), new SnapshotCowSize.Whole())
                 + "\n"
             : "";
-    SnapshotCowSize cowSize =
-        observed(volume.name().text())
-            .flatMap(origin -> observed(snapshot).map(there -> SnapshotCowSize.of(there, origin)))
-            .orElse(new SnapshotCowSize.Whole());
-    String merge =
-        """
-        taken=$(LVM_SUPPRESS_FD_WARNINGS=1 lvs --noheadings --options lv_tags -- %1$s | tr , '\\n' | sed -n 's/^ *%2$s//p')
-        lvconvert --yes --merge -- %1$s
-        lvchange --activate y -- %3$s
-        """
-            .formatted(path(snapshot), SnapshotTags.TAKEN, here);
     return Step.layer(volume.name(), "restore-" + name, node)
         .says(
             "Roll back " + volume.name() + " to snapshot " + name,
@@ -343,11 +337,44 @@ public record VolumeSnapshots(Layer volume, NodeName node, Context context) {
         .guard(guards().isClosed(snapshot))
         .guard(has(keep) ? guards().isSnapshot(nameOf(keep)) : guards().hasNo(nameOf(keep)))
         .runs(
-            Command.script(keeping + merge + create(snapshot, "$taken", name.schedule(), cowSize)),
+            Command.script(keeping + replacement(snapshot).orElseGet(() -> merge(name))),
             Command.SETTLE)
         .check(guards().isOurs(volume.name().text(), type()))
         .check(guards().isSnapshot(snapshot))
         .build();
+  }
+
+  private RestoredCopy copy() {
+    return new RestoredCopy(layers().name(), volume.name());
+  }
+
+  /** Empty if LVM can merge the snapshot, which is atomic. */
+  private Optional<String> replacement(String snapshot) {
+    return observed(volume.name().text())
+        .filter(
+            there ->
+                isThin()
+                    && !observed(snapshot).flatMap(Lv::origin).equals(Optional.of(there.name())))
+        .map(there -> copy().replaceWith(snapshot, there.tags()));
+  }
+
+  /**
+   * A merge consumes the snapshot (lvconvert(8)), so it is retaken at once with the same content.
+   */
+  private String merge(SnapshotName name) {
+    String snapshot = nameOf(name);
+    SnapshotCowSize cowSize =
+        observed(volume.name().text())
+            .flatMap(origin -> observed(snapshot).map(there -> SnapshotCowSize.of(there, origin)))
+            .orElse(new SnapshotCowSize.Whole());
+    String merge =
+        """
+        taken=$(LVM_SUPPRESS_FD_WARNINGS=1 lvs --noheadings --options lv_tags -- %1$s | tr , '\\n' | sed -n 's/^ *%2$s//p')
+        lvconvert --yes --merge -- %1$s
+        lvchange --activate y -- %3$s
+        """
+            .formatted(path(snapshot), SnapshotTags.TAKEN, path(volume.name().text()));
+    return merge + create(snapshot, "$taken", name.schedule(), cowSize);
   }
 
   /**

@@ -15,6 +15,7 @@ import io.cairn.engine.lvm.sizing.PoolUsageLog;
 import io.cairn.engine.lvm.sizing.VgGrowthAdvice;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
+import io.cairn.engine.lvm.state.RestoredCopy;
 import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.graph.Layer;
@@ -35,7 +36,8 @@ public record LvRules(
   public List<Finding> findings() {
     Optional<Lv> there = facts.volume(layers.name(), layer.name().text());
     if (there.isEmpty()) {
-      return List.of();
+      RestoredCopy copy = new RestoredCopy(layers.name(), layer.name());
+      return copy.awaitsRename(facts) ? List.of(copy.interrupted(node)) : List.of();
     }
     Lv volume = there.get();
     List<Finding> findings = new ArrayList<>();
