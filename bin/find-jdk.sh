@@ -21,21 +21,22 @@ locate_jdk() {
   return 1
 }
 
-install_jdk() {
-  jdk_package=openjdk-25-jdk-headless
+install_missing() { # WHAT PACKAGES
+  missing_name=$1 missing_packages=$2
+  set --
   command -v apt-get > /dev/null || return 1
   if [ "$(id -u)" != 0 ]; then
     command -v sudo > /dev/null || return 1
     set -- sudo
   fi
-  echo "cairn: no JDK 25 was found; installing $jdk_package${1:+ with sudo} ..." >&2
+  echo "cairn: no $missing_name was found; installing $missing_packages${1:+ with sudo} ..." >&2
   # a broken third-party source fails the update, but does not prevent the installation
   "$@" sh -c "apt-get -qq update
-    DEBIAN_FRONTEND=noninteractive apt-get -qq -y -o DPkg::Lock::Timeout=600 install --no-install-recommends $jdk_package" > /dev/null
+    DEBIAN_FRONTEND=noninteractive apt-get -qq -y -o DPkg::Lock::Timeout=600 install --no-install-recommends $missing_packages" > /dev/null
 }
 
 find_jdk() {
-  if locate_jdk || { install_jdk && locate_jdk; }; then
+  if locate_jdk || { install_missing 'JDK 25' openjdk-25-jdk-headless && locate_jdk; }; then
     return 0
   fi
   cat >&2 <<'TEXT'
