@@ -64,7 +64,11 @@ class LabQueueTest {
     assertThat(owed("")).containsExactly("changed: b on g r");
     assertThat(owed("HEAD~")).containsExactly("changed: b on g r");
     assertThat(owed("HEAD")).containsExactly("changed: b on g r", "old: a on f r", "old: c on f r");
-    assertThat(TestedPage.of(home)).contains("g r | passed, changed since |", "f r | passed |");
+    assertThat(TestedPage.of(home))
+        .contains(
+            "g r | passed, changed since |",
+            "f r | passed |",
+            "| other | 3, changed since | 0 | 0 |");
 
     shell("echo >> examples/f.yaml; git commit -qam change");
     assertThat(owed("")).hasSize(3);

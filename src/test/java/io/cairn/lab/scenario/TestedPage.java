@@ -3,8 +3,11 @@ package io.cairn.lab.scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -34,14 +37,27 @@ record TestedPage(Path root, Results results, Checkout checkout) {
         [no scenario yet](#no-scenario-yet). "Changed since" marks a pass after which the scenario, its fixture or the code that it covers had changed
         when this page was generated. `./test --owed` gives the current list.
 
+        ## Features
+
+        Each scenario counts once per fixture, and for every feature that it covers. Here, "changed since" applies to at least one of the passes.
+
+        | feature | passed | failed | untested | oldest pass |
+        |---|---|---|---|---|
+        %s
+        ## Scenarios
+
         | scenario | proves | fixture | result | date | commit |
         |---|---|---|---|---|---|
         %s
-        These scenarios are written in Java. "Untested" means that no complete run has been recorded.
+        ## Scenarios in Java
+
+        "Untested" means that no complete run has been recorded.
 
         | case | its class proves | result | date | commit |
         |---|---|---|---|---|
         %s
+        ## Versions
+
         The accelerator `tcg` is an emulated CPU.
 
         | fixture | accelerator | versions |
@@ -49,7 +65,8 @@ record TestedPage(Path root, Results results, Checkout checkout) {
         %s
         %s"""
         .formatted(
-            scenarios.stream().map(this::result).collect(Collectors.joining()),
+            features(scenarios),
+            scenarioFiles(scenarios),
             javaCases(),
             scenarios.stream()
                 .flatMap(each -> versions(each).stream())
@@ -59,13 +76,62 @@ record TestedPage(Path root, Results results, Checkout checkout) {
             Files.readString(root.resolve(ScenarioFile.DIRECTORY).resolve("untested.md")));
   }
 
-  private String result(Scenario scenario) {
-    return "| %s | %s | %s | %s |\n"
+  private String features(List<Scenario> scenarios) throws IOException {
+    Map<Unit, List<Feature>> features = new HashMap<>();
+    for (Scenario each : scenarios) {
+      String covers = String.join(" ", each.file().header("covers"));
+      features.put(each.unit(root), Feature.of(each.file().name() + " " + covers));
+    }
+    for (JavaCase each : JavaCase.all(root)) {
+      // a search in the model does not count as a test of DRBD or Pacemaker
+      String covers = each.unit().group().isEmpty() ? each.covers() : "";
+      features.put(each.unit(), Feature.of(each.test() + " " + covers));
+    }
+    return Feature.ALL.stream()
+        .map(feature -> summary(feature, features))
+        .collect(Collectors.joining());
+  }
+
+  private String summary(Feature feature, Map<Unit, List<Feature>> features) {
+    List<Unit> units =
+        features.entrySet().stream()
+            .filter(each -> each.getValue().contains(feature))
+            .map(Map.Entry::getKey)
+            .toList();
+    List<Results.Row> rows =
+        units.stream().flatMap(unit -> results.of(unit.id()).stream()).toList();
+    List<Results.Row> passes = rows.stream().filter(Results.Row::hasPassed).toList();
+    return "| %s | %d%s | %d | %d | %s |\n"
         .formatted(
-            scenario.file().name(),
-            String.join(" ", scenario.file().header("proves")),
-            scenario.fixture().text(),
-            verdict(scenario.unit(root)));
+            feature.name(),
+            passes.size(),
+            units.stream().anyMatch(this::hasChanged) ? CHANGED : "",
+            rows.size() - passes.size(),
+            units.size() - rows.size(),
+            passes.stream()
+                .map(row -> String.valueOf(row.date()))
+                .min(Comparator.naturalOrder())
+                .orElse(""));
+  }
+
+  private boolean hasChanged(Unit unit) {
+    return results
+        .of(unit.id())
+        .filter(row -> row.hasPassed() && checkout.hasChanged(row.commit(), unit::dependsOn))
+        .isPresent();
+  }
+
+  private String scenarioFiles(List<Scenario> scenarios) {
+    StringBuilder text = new StringBuilder();
+    Set<String> described = new HashSet<>();
+    for (Scenario each : scenarios) {
+      String name = each.file().name();
+      String proves = described.add(name) ? String.join(" ", each.file().header("proves")) : "";
+      text.append(
+          "| %s | %s | %s | %s |\n"
+              .formatted(name, proves, each.fixture().text(), verdict(each.unit(root))));
+    }
+    return text.toString();
   }
 
   private String javaCases() throws IOException {
@@ -86,9 +152,7 @@ record TestedPage(Path root, Results results, Checkout checkout) {
                 "%s%s%s | %s | %s"
                     .formatted(
                         row.verdict(),
-                        row.hasPassed() && checkout.hasChanged(row.commit(), unit::dependsOn)
-                            ? CHANGED
-                            : "",
+                        hasChanged(unit) ? CHANGED : "",
                         row.failures() == 0 ? "" : " (failures: " + row.failures() + ")",
                         row.date(),
                         row.commit()))
