@@ -107,8 +107,9 @@ record FileSystemLayerInsertion(
     return new Shrinking.Refused(
         why.formatted(layer.name()),
         ("Restore the previous declaration, and extend the layer below %s by 4M (8M for"
-                + " 100G and above). A file system is not extended by so little, and that space is"
-                + " sufficient. Then repeat this change.")
+                + " 100G and above). A file system is not extended by so little. Then repeat this"
+                + " change. Above about 250G the metadata needs more: delete files or, with XFS,"
+                + " copy the data to a new resource.")
             .formatted(still.below().name()));
   }
 
