@@ -74,7 +74,7 @@ public record BackupRepository(Session session, Backup backup) {
         case ScriptOutcome.Ended(var reply) when reply.ok() -> session.say(node + " has it now.");
         case ScriptOutcome.Ended(var reply) ->
             throw new UserException(node + ": " + reply.err().strip());
-        case ScriptOutcome.Lost(var why) ->
+        case ScriptOutcome.Lost(var why, _) ->
             throw new UserException(node + " does not answer: " + why);
       }
     }

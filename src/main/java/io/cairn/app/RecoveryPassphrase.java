@@ -48,7 +48,7 @@ public record RecoveryPassphrase(Invocation invocation, String layer) {
                   session.say(node + " has its key.");
               case ScriptOutcome.Ended(var reply) ->
                   throw new UserException(node + ": " + reply.err().strip());
-              case ScriptOutcome.Lost(var why) ->
+              case ScriptOutcome.Lost(var why, _) ->
                   throw new UserException(node + " does not answer: " + why);
             }
           });

@@ -1,6 +1,5 @@
 package io.cairn.host;
 
-import io.cairn.engine.fact.Observed;
 import io.cairn.engine.step.Locks;
 import io.cairn.shell.Script;
 
@@ -51,8 +50,8 @@ public sealed interface NodeLock {
               .withoutFinalNewline()
               .withShell("lock", LOCK)
               .with("holder", holder)
-              .withShell("noRoot", Observed.NO_ROOT)
-              .withShell("busy", Observed.BUSY)
+              .withShell("noRoot", LoginErrors.NO_ROOT)
+              .withShell("busy", LoginErrors.BUSY)
               .withShell("claiming", CLAIMING)
               .withShell("createLocks", Locks.CREATE)
               .withShell("formerLock", LEGACY_LOCK)

@@ -22,6 +22,13 @@ public interface ShellChannel extends AutoCloseable {
   /** The error output after the channel broke; may be empty. */
   String lastWords();
 
+  /** The message and the cause, after the channel broke. */
+  default ScriptOutcome.Lost loss() {
+    String errors = lastWords();
+    return new ScriptOutcome.Lost(
+        errors.isEmpty() ? "the connection closed" : errors, LoginErrors.parse(errors));
+  }
+
   /** Closes the channel. A running script still completes. */
   @Override
   void close();

@@ -228,12 +228,12 @@ public final class SshHost implements Host {
         line.toShell().write(request.getBytes(StandardCharsets.UTF_8));
         line.toShell().flush();
       } catch (IOException _) {
-        return lost();
+        return line.loss();
       }
       while (true) {
         Optional<String> said = readLine();
         if (said.isEmpty()) {
-          return lost();
+          return line.loss();
         }
         if (said.get().startsWith(MARK + id)) {
           return ended(said.get().split(" "));
@@ -248,7 +248,7 @@ public final class SshHost implements Host {
       byte[] said = line.fromShell().readNBytes(standardOut + standardErr);
       if (said.length < standardOut + standardErr) {
         // discard a truncated reply: missing output must not be mistaken for an absent object
-        return lost();
+        return line.loss();
       }
       return new ScriptOutcome.Ended(
           new Reply(
@@ -265,11 +265,6 @@ public final class SshHost implements Host {
         b = line.fromShell().read();
       }
       return b == -1 ? Optional.empty() : Optional.of(said.toString(StandardCharsets.UTF_8));
-    }
-
-    private ScriptOutcome lost() {
-      String said = line.lastWords();
-      return new ScriptOutcome.Lost(said.isEmpty() ? "the connection closed" : said);
     }
 
     void close() {

@@ -1,6 +1,6 @@
 package io.cairn.host;
 
-import io.cairn.engine.fact.Observed;
+import io.cairn.diagnostic.AccessFailure;
 import io.cairn.graph.name.NodeName;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -86,7 +86,11 @@ record SudoLogin(NodeName node, ShellChannel.Dial login, SudoPasswords passwords
             passwords.answer(new SudoPasswords.Question(node, words[2], refused));
         if (answer.isEmpty()) {
           line.close();
-          return new Ended(line, Observed.NO_PASSWORD + ", and logged in as " + user);
+          return new Ended(
+              line,
+              new ScriptOutcome.Lost(
+                  "sudo asks for a password there, and logged in as " + user,
+                  new AccessFailure.NoPassword(user)));
         }
         answer.get().writeTo(line.toShell());
         refused.add(answer.get());
@@ -94,11 +98,13 @@ record SudoLogin(NodeName node, ShellChannel.Dial login, SudoPasswords passwords
     }
   }
 
-  private static String refusal(String user, String complaint) {
-    return Observed.NO_ROOT
-        + ", and logged in as "
-        + user
-        + (complaint.isEmpty() ? "" : ": " + complaint);
+  private static ScriptOutcome.Lost refusal(String user, String complaint) {
+    return new ScriptOutcome.Lost(
+        LoginErrors.NO_ROOT
+            + ", and logged in as "
+            + user
+            + (complaint.isEmpty() ? "" : ": " + complaint),
+        new AccessFailure.NoRoot(user, LoginErrors.sudo(complaint)));
   }
 
   /** Reads the next line, or a partial line that contains sudo's complete prompt. */
@@ -119,7 +125,12 @@ record SudoLogin(NodeName node, ShellChannel.Dial login, SudoPasswords passwords
   }
 
   /** A channel that did not lead to a root shell. */
-  private record Ended(ShellChannel line, String lastWords) implements ShellChannel {
+  private record Ended(ShellChannel line, ScriptOutcome.Lost loss) implements ShellChannel {
+    @Override
+    public String lastWords() {
+      return loss.why();
+    }
+
     @Override
     public OutputStream toShell() {
       return OutputStream.nullOutputStream();

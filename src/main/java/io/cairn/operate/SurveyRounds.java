@@ -115,7 +115,7 @@ public final class SurveyRounds {
     private boolean isAwaited = true;
 
     /** Why the node last had no answer. */
-    private String reason = "";
+    private NodeSurvey.Unreachable reason = new NodeSurvey.Unreachable("");
 
     Track(NodeName node) {
       this.node = node;
@@ -189,7 +189,8 @@ public final class SurveyRounds {
         giveUpAsSlow("it answers again, but its survey has not ended yet");
       }
       return new NodeSurvey.Unreachable(
-          reason + preview().filter(_ -> isSlow).map(text -> "; " + text).orElse(""));
+          reason.why() + preview().filter(_ -> isSlow).map(text -> "; " + text).orElse(""),
+          reason.cause());
     }
 
     /** The node's answer, if its survey has ended, and succeeded in time. */
@@ -205,8 +206,8 @@ public final class SurveyRounds {
       }
       Answer answer = done.resultNow();
       isBlocked = answer.survey() instanceof NodeSurvey.Unreachable failure && failure.isAlive();
-      if (answer.survey() instanceof NodeSurvey.Unreachable(var why)) {
-        giveUp(why);
+      if (answer.survey() instanceof NodeSurvey.Unreachable failure) {
+        giveUp(failure);
       } else if (answer.took().compareTo(LONGEST) > 0) {
         giveUpAsTooSlow();
       } else {
@@ -218,7 +219,7 @@ public final class SurveyRounds {
     }
 
     private void giveUpAsSilent() {
-      giveUp("no answer within " + tolerated.toSeconds() + " s");
+      giveUp(new NodeSurvey.Unreachable("no answer within " + tolerated.toSeconds() + " s"));
     }
 
     private void giveUpAsTooSlow() {
@@ -228,14 +229,14 @@ public final class SurveyRounds {
     private void giveUpAsSlow(String why) {
       isAwaited = false;
       isSlow = true;
-      reason = why;
+      reason = new NodeSurvey.Unreachable(why);
     }
 
-    private void giveUp(String why) {
+    private void giveUp(NodeSurvey.Unreachable failure) {
       isAwaited = false;
       isSlow = false;
       preview = Optional.empty();
-      reason = why;
+      reason = failure;
     }
   }
 }

@@ -200,7 +200,7 @@ public final class Runner {
                 input,
                 text -> tell(new RunEvent.Progressed(step, Printable.line(text))));
     return switch (outcome) {
-      case ScriptOutcome.Lost(String why) -> new StepResult.Unknown(Printable.text(why));
+      case ScriptOutcome.Lost(String why, _) -> new StepResult.Unknown(Printable.text(why));
       case ScriptOutcome.Ended(Reply reply) -> StepScript.result(step, Printable.reply(reply));
     };
   }

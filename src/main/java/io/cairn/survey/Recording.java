@@ -66,7 +66,7 @@ public final class Recording {
     Recording recording = new Recording();
     switch (survey) {
       case NodeSurvey.Answered(var facts) -> recording.add(facts);
-      case NodeSurvey.Unreachable(var why) ->
+      case NodeSurvey.Unreachable(var why, _) ->
           recording.lines.add("unreachable " + why.strip().replace("\n", "\nunreachable "));
     }
     return String.join("\n", recording.lines) + "\n";

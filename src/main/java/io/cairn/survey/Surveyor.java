@@ -1,5 +1,6 @@
 package io.cairn.survey;
 
+import io.cairn.diagnostic.AccessFailure;
 import io.cairn.engine.Engine;
 import io.cairn.engine.Engines;
 import io.cairn.engine.fact.NodeFacts;
@@ -11,6 +12,7 @@ import io.cairn.engine.fact.SystemFacts;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Host;
+import io.cairn.host.LoginErrors;
 import io.cairn.host.ScriptOutcome;
 import io.cairn.shell.Printable;
 import io.cairn.shell.Reply;
@@ -194,7 +196,8 @@ public final class Surveyor {
     Instant arrived = told.get();
     Instant answered = arrived == null ? clock.instant() : arrived;
     return switch (outcome) {
-      case ScriptOutcome.Lost(String why) -> new NodeSurvey.Unreachable(why);
+      case ScriptOutcome.Lost(String why, AccessFailure cause) ->
+          new NodeSurvey.Unreachable(why, cause);
       case ScriptOutcome.Ended(Reply reply) ->
           read(
               script,
@@ -217,14 +220,17 @@ public final class Surveyor {
       for (String probe : CommonFacts.REQUIRED) {
         if (!replies.isEmpty() && !replies.containsKey(probe)) {
           return new NodeSurvey.Unreachable(
-              "%s (%s): %s".formatted(Observed.BLOCKED, probe, answers.unanswered().get(probe)));
+              "it accepts logins, but a basic probe has no answer (%s): %s"
+                  .formatted(probe, answers.unanswered().get(probe)),
+              new AccessFailure.ProbeBlocked());
         }
       }
       SystemFacts system = CommonFacts.system(common(replies, "system"), asked, answered);
       if (system.userId() != 0) {
         // without root, unreadable objects would look absent
         return new NodeSurvey.Unreachable(
-            Observed.NO_ROOT + ", and logged in as user " + system.userId());
+            LoginErrors.NO_ROOT + ", and logged in as user " + system.userId(),
+            new AccessFailure.NoRoot("user", AccessFailure.Sudo.OTHER));
       }
       return new NodeSurvey.Answered(
           new NodeFacts(

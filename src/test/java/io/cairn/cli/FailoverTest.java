@@ -2,6 +2,7 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.diagnostic.AccessFailure;
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.Observed;
 import io.cairn.engine.fact.Observed.NodeSurvey;
@@ -76,8 +77,14 @@ class FailoverTest {
     Context context = PlanCasesTest.context(Path.of("src/test/resources/cases/plan/erp/applied"));
     NodeName dead = new NodeName("node1");
     SequencedMap<NodeName, NodeSurvey> nodes = new LinkedHashMap<>(context.observed().nodes());
-    for (String why : List.of(Observed.NO_PASSWORD, Observed.NO_ROOT, Observed.BUSY)) {
-      nodes.put(dead, new NodeSurvey.Unreachable(why + ", and more"));
+    for (AccessFailure cause :
+        List.of(
+            new AccessFailure.NoPassword("admin"),
+            new AccessFailure.NoRoot("admin", AccessFailure.Sudo.OTHER),
+            new AccessFailure.Locked(),
+            new AccessFailure.ProbeBlocked())) {
+      String why = "any message";
+      nodes.put(dead, new NodeSurvey.Unreachable(why + ", and more", cause));
       Context refused =
           new Context(context.cluster(), new Observed(nodes), context.engines(), Set.of());
       ClusterConnection unasked =

@@ -3,7 +3,6 @@ package io.cairn.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.engine.FakePrograms;
-import io.cairn.engine.fact.Observed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -107,6 +106,6 @@ class NodeLockTest {
             onNode(
                 "echo ann > %1$s.holder; flock %1$s sleep 60 & held %1$s; claim 'echo claimed'"
                     .formatted(NodeLock.LEGACY_LOCK)))
-        .isEqualTo(Observed.BUSY + ": ann\nexit 1");
+        .isEqualTo(LoginErrors.BUSY + ": ann\nexit 1");
   }
 }

@@ -2,6 +2,7 @@ package io.cairn.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.diagnostic.AccessFailure;
 import io.cairn.graph.name.NodeName;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -142,7 +143,10 @@ class SudoLoginTest {
   @Test
   void tellsWhatSudoSaysInTheEnd() throws IOException {
     sudoWants("right", "%s");
-    assertThat(open("a", "b", "c").lastWords())
+    ShellChannel line = open("a", "b", "c");
+    assertThat(line.loss().cause())
+        .isEqualTo(new AccessFailure.NoRoot("admin", AccessFailure.Sudo.WRONG_PASSWORD));
+    assertThat(line.lastWords())
         .isEqualTo(
             "Cairn needs root there, and logged in as admin: sudo: 3 incorrect password attempts");
     program("sudo", "echo 'admin is not in the sudoers file.' >&2; exit 1");
@@ -157,6 +161,7 @@ class SudoLoginTest {
     ShellChannel line = open();
     assertThat(line.lastWords())
         .isEqualTo("sudo asks for a password there, and logged in as admin");
+    assertThat(line.loss().cause()).isEqualTo(new AccessFailure.NoPassword("admin"));
     assertThat(line.fromShell().read()).isEqualTo(-1);
   }
 

@@ -3,6 +3,7 @@ package io.cairn.operate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cli.PlanCasesTest;
+import io.cairn.diagnostic.AccessFailure;
 import io.cairn.engine.fact.Observed;
 import io.cairn.engine.fact.Observed.NodeSurvey;
 import io.cairn.graph.name.NodeName;
@@ -188,10 +189,11 @@ class SurveyRoundsTest {
   @Test
   void aBlockedNodeKeepsItsReasonDespiteItsKeepalives() throws Exception {
     var round = start();
-    workFor(10).answer(new NodeSurvey.Unreachable(Observed.BLOCKED));
-    assertThat(unreachable(round)).containsValue(Observed.BLOCKED);
-    assertThat(unreachable(start())).containsValue(Observed.BLOCKED);
+    workFor(10).answer(new NodeSurvey.Unreachable("blocked", new AccessFailure.ProbeBlocked()));
+    assertThat(unreachable(round)).containsValue("blocked");
+    assertThat(unreachable(start())).containsValue("blocked");
     workFor(5);
-    assertThat(unreachable(start())).containsValue(Observed.BLOCKED);
+    assertThat(unreachable(start())).containsValue("blocked");
+    assertThat(start().call().observed().failedWith(new AccessFailure.ProbeBlocked())).hasSize(1);
   }
 }

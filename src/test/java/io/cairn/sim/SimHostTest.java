@@ -2,13 +2,13 @@ package io.cairn.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.fact.Observed;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Host;
+import io.cairn.host.LoginErrors;
 import io.cairn.host.NodeLock;
 import io.cairn.host.ScriptOutcome;
 import io.cairn.plan.Plan;
@@ -72,7 +72,7 @@ final class SimHostTest {
       assertThat(others.get())
           .isInstanceOfSatisfying(
               ScriptOutcome.Lost.class,
-              lost -> assertThat(lost.why()).contains(Observed.BUSY, "test"));
+              lost -> assertThat(lost.why()).contains(LoginErrors.BUSY, "test"));
     }
     assertThat(host.run("true", "", _ -> {})).isInstanceOf(ScriptOutcome.Ended.class);
     host.close();

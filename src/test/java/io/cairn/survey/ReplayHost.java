@@ -3,6 +3,7 @@ package io.cairn.survey;
 import io.cairn.engine.fact.Probe;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Host;
+import io.cairn.host.LoginErrors;
 import io.cairn.host.ScriptOutcome;
 import io.cairn.shell.Reply;
 import java.time.Clock;
@@ -42,7 +43,7 @@ final class ReplayHost implements Host {
       throw new AssertionError("a replayed node answers a survey, and nothing but: " + script);
     }
     return switch (recorded) {
-      case RecordedNode.Silent(String why) -> new ScriptOutcome.Lost(why);
+      case RecordedNode.Silent(String why) -> new ScriptOutcome.Lost(why, LoginErrors.parse(why));
       case RecordedNode.Answered answered ->
           new ScriptOutcome.Ended(new Reply(0, framed(answered), ""));
     };

@@ -1,13 +1,14 @@
 package io.cairn.engine.fact;
 
+import io.cairn.diagnostic.AccessFailure;
 import io.cairn.graph.name.NodeName;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * One survey of the whole cluster: a snapshot, never changed.
@@ -16,18 +17,6 @@ import java.util.stream.Stream;
  *     were waited for
  */
 public record Observed(SequencedMap<NodeName, NodeSurvey> nodes, Set<NodeName> slow) {
-  /** Part of the reason for a node on which Cairn is not root, and so cannot see all state. */
-  public static final String NO_ROOT = "Cairn needs root there";
-
-  /** Part of the reason for a node on which sudo(8) asked for a password and got none. */
-  public static final String NO_PASSWORD = "sudo asks for a password there";
-
-  /** Part of the reason for a node whose lock is held by another process. */
-  public static final String BUSY = "another Cairn works on this node";
-
-  /** Part of the reason for a node on which a probe hangs that all others depend on. */
-  public static final String BLOCKED = "it accepts logins, but a basic probe has no answer";
-
   public Observed {
     nodes = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(nodes));
     slow = Set.copyOf(slow);
@@ -44,10 +33,15 @@ public record Observed(SequencedMap<NodeName, NodeSurvey> nodes, Set<NodeName> s
     record Answered(NodeFacts facts) implements NodeSurvey {}
 
     /** A node that did not answer, with the reason; its state is unknown. */
-    record Unreachable(String why) implements NodeSurvey {
-      /** Whether the reason shows that the node is up. */
+    record Unreachable(String why, AccessFailure cause) implements NodeSurvey {
+      /** A node that gave no usable reply. */
+      public Unreachable(String why) {
+        this(why, new AccessFailure.NoReply());
+      }
+
+      /** Whether the cause shows that the node is up. */
       public boolean isAlive() {
-        return Stream.of(NO_ROOT, NO_PASSWORD, BUSY, BLOCKED).anyMatch(why::contains);
+        return cause.provesAlive();
       }
     }
   }
@@ -73,10 +67,20 @@ public record Observed(SequencedMap<NodeName, NodeSurvey> nodes, Set<NodeName> s
     Map<NodeName, String> silent = new LinkedHashMap<>();
     nodes.forEach(
         (node, survey) -> {
-          if (survey instanceof NodeSurvey.Unreachable(var why)) {
+          if (survey instanceof NodeSurvey.Unreachable(var why, _)) {
             silent.put(node, why);
           }
         });
     return silent;
+  }
+
+  /** The nodes whose survey failed with that cause. */
+  public List<NodeName> failedWith(AccessFailure cause) {
+    return nodes.keySet().stream()
+        .filter(
+            node ->
+                nodes.get(node) instanceof NodeSurvey.Unreachable failure
+                    && failure.cause().equals(cause))
+        .toList();
   }
 }

@@ -1,5 +1,6 @@
 package io.cairn.engine.node;
 
+import io.cairn.diagnostic.AccessFailure;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
@@ -27,22 +28,20 @@ final class AccessRules {
 
   /** The reasons why nodes gave no facts; one finding for all that only lack the same password. */
   static Map<NodeName, Finding> unreachable(Context context) {
-    Map<NodeName, String> silent = context.observed().unreachable();
+    Observed observed = context.observed();
     Map<NodeName, Finding> findings = new LinkedHashMap<>();
-    silent.forEach(
-        (node, why) ->
-            findings.put(
-                node,
-                why.contains(Observed.NO_PASSWORD)
-                    ? RootRules.unanswered(
-                        silent.keySet().stream().filter(n -> why.equals(silent.get(n))).toList(),
-                        why)
-                    : unreachable(context.cluster(), node, why)));
-    findings.replaceAll(
-        (node, finding) ->
-            context.observed().slow().contains(node)
-                ? slow(node, silent.getOrDefault(node, ""))
-                : finding);
+    observed
+        .nodes()
+        .forEach(
+            (node, survey) -> {
+              if (survey instanceof Observed.NodeSurvey.Unreachable failure) {
+                findings.put(
+                    node,
+                    observed.slow().contains(node)
+                        ? slow(node, failure.why())
+                        : finding(context, node, failure));
+              }
+            });
     return findings;
   }
 
@@ -55,23 +54,22 @@ final class AccessRules {
             "'cairn status' waits longer than the web page. If this lasts, look at the node's load.");
   }
 
-  /**
-   * The reason why a node gave no facts, from the message of ssh(1) or of Cairn's own handshake.
-   */
-  static Finding unreachable(Cluster cluster, NodeName node, String why) {
-    if (why.contains("Host key verification failed")) {
-      return hostKey(cluster.node(node).ssh(), node, why);
-    }
-    if (why.contains(Observed.NO_ROOT)) {
-      return RootRules.refused(node, why);
-    }
-    if (why.contains(Observed.BUSY)) {
-      return busy(node, why);
-    }
-    return silent(cluster, node, why);
+  /** The finding for one node that gave no facts. */
+  static Finding finding(Context context, NodeName node, Observed.NodeSurvey.Unreachable failure) {
+    Cluster cluster = context.cluster();
+    String why = failure.why();
+    return switch (failure.cause()) {
+      case AccessFailure.UnknownHostKey _ -> unknownHostKey(cluster.node(node).ssh(), node);
+      case AccessFailure.ChangedHostKey key -> changedHostKey(cluster.node(node).ssh(), node, key);
+      case AccessFailure.NoRoot cause -> RootRules.refused(node, why, cause);
+      case AccessFailure.NoPassword cause ->
+          RootRules.unanswered(context.observed().failedWith(cause), why, cause.user());
+      case AccessFailure.Locked _ -> busy(node, why);
+      case AccessFailure.NoReply _, AccessFailure.ProbeBlocked _ -> silent(cluster, node, why);
+    };
   }
 
-  private static Finding silent(Cluster cluster, NodeName node, String why) {
+  static Finding silent(Cluster cluster, NodeName node, String why) {
     return Finding.error(Code.NODE_UNREACHABLE)
         .at(Location.of(node))
         .saw(why, "passwordless SSH login as " + cluster.node(node).ssh())
@@ -90,43 +88,38 @@ final class AccessRules {
   }
 
   // ssh's own warning is a page of capitals, and omits the one question that matters
-  private static Finding hostKey(SshTarget ssh, NodeName node, String why) {
-    boolean changed = why.contains("IDENTIFICATION HAS CHANGED");
-    String seen =
-        changed
-            ? "its host key has changed"
-                + fingerprint(why).map(text -> " (now " + text + ")").orElse("")
-            : "its host key is not known on this computer";
-    String removal = removal(why).orElse("ssh-keygen -R " + ssh.host());
-    return Finding.error(changed ? Code.NODE_HOST_KEY_CHANGED : Code.NODE_HOST_KEY_UNKNOWN)
+  private static Finding changedHostKey(
+      SshTarget ssh, NodeName node, AccessFailure.ChangedHostKey key) {
+    return hostKey(
+        Code.NODE_HOST_KEY_CHANGED,
+        node,
+        "its host key has changed"
+            + key.fingerprint().map(text -> " (now " + text + ")").orElse(""),
+        "Continue only if you know the cause, such as a reinstallation of "
+            + node
+            + " or a replaced server. Read the fingerprint on its console (ssh-keygen -lf"
+            + " /etc/ssh/ssh_host_ed25519_key.pub), remove the old key, and log in once if ssh shows the same fingerprint:\n  "
+            + key.removal().orElse("ssh-keygen -R " + ssh.host())
+            + "\n  "
+            + byHand(ssh));
+  }
+
+  private static Finding unknownHostKey(SshTarget ssh, NodeName node) {
+    return hostKey(
+        Code.NODE_HOST_KEY_UNKNOWN,
+        node,
+        "its host key is not known on this computer",
+        "Log in once manually, and compare the fingerprint with the one on the console:\n  "
+            + byHand(ssh));
+  }
+
+  private static Finding hostKey(Code code, NodeName node, String seen, String correction) {
+    return Finding.error(code)
         .at(Location.of(node))
         .saw(seen, "the key recorded in known_hosts")
         .because(
             "This may be a different server, or a man-in-the-middle attack. Cairn ran no command on it.",
-            (changed
-                    ? "Continue only if you know the cause, such as a reinstallation of "
-                        + node
-                        + " or a replaced server. Read the fingerprint on its console (ssh-keygen -lf"
-                        + " /etc/ssh/ssh_host_ed25519_key.pub), remove the old key, and log in once if ssh shows the same fingerprint:\n  "
-                        + removal
-                        + "\n  "
-                    : "Log in once manually, and compare the fingerprint with the one on the console:\n  ")
-                + byHand(ssh));
-  }
-
-  private static Optional<String> fingerprint(String why) {
-    return why.lines()
-        .map(String::strip)
-        .filter(line -> line.startsWith("SHA256:"))
-        .map(line -> line.replaceAll("\\.$", ""))
-        .findFirst();
-  }
-
-  private static Optional<String> removal(String why) {
-    return why.lines()
-        .map(String::strip)
-        .filter(line -> line.startsWith("ssh-keygen "))
-        .findFirst();
+            correction);
   }
 
   private static Finding busy(NodeName node, String why) {

@@ -30,7 +30,7 @@ final class NodeStates {
               List.of(
                   Optional.ofNullable(AccessRules.unreachable(context).get(node))
                       .orElseGet(
-                          () -> AccessRules.unreachable(context.cluster(), node, "not probed")))));
+                          () -> AccessRules.silent(context.cluster(), node, "not probed")))));
     }
     return List.of(
         system(context, node, facts.get(), needs),

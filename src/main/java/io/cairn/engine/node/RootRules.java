@@ -1,17 +1,15 @@
 package io.cairn.engine.node;
 
+import io.cairn.diagnostic.AccessFailure;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.graph.name.NodeName;
 import java.util.Collection;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The findings for a login that cannot become root. */
 final class RootRules {
-  private static final Pattern USER = Pattern.compile("logged in as ([^:\\s]+)");
 
   private static final String NEEDED =
       "Managing disks, networks and packages requires root. Without root privileges, much of the node's state is not even visible.";
@@ -22,15 +20,15 @@ final class RootRules {
   private RootRules() {}
 
   /** The login has no root privileges on the node; quotes the message of sudo(8). */
-  static Finding refused(NodeName node, String why) {
+  static Finding refused(NodeName node, String why, AccessFailure.NoRoot cause) {
     return Finding.error(Code.NODE_NOT_ROOT)
         .at(Location.of(node))
         .saw(why, "root, or a user who may use sudo")
-        .because(NEEDED, remedy(node, user(why), why));
+        .because(NEEDED, remedy(node, cause.user(), cause.sudo()));
   }
 
-  private static String remedy(NodeName node, String user, String why) {
-    if (why.contains("have a tty")) {
+  private static String remedy(NodeName node, String user, AccessFailure.Sudo sudo) {
+    if (sudo == AccessFailure.Sudo.NEEDS_TERMINAL) {
       return "Let "
           + user
           + " use sudo without a terminal, with the line 'Defaults:"
@@ -38,7 +36,7 @@ final class RootRules {
           + " !requiretty':\n"
           + EDIT;
     }
-    if (why.contains("incorrect") || why.contains("attempts")) {
+    if (sudo == AccessFailure.Sudo.WRONG_PASSWORD) {
       return "Try again with the right password, or let "
           + user
           + " use sudo without a password"
@@ -46,7 +44,9 @@ final class RootRules {
     }
     return "On "
         + node
-        + (why.contains("not found") ? ", install sudo (apt-get install sudo), and" : ",")
+        + (sudo == AccessFailure.Sudo.NOT_INSTALLED
+            ? ", install sudo (apt-get install sudo), and"
+            : ",")
         + " let "
         + user
         + " use sudo"
@@ -55,8 +55,7 @@ final class RootRules {
   }
 
   /** The sudo prompt was not answered: one finding for all nodes, since one answer is enough. */
-  static Finding unanswered(Collection<NodeName> nodes, String why) {
-    String user = user(why);
+  static Finding unanswered(Collection<NodeName> nodes, String why, String user) {
     return Finding.error(Code.NODE_SUDO_PASSWORD)
         .at(Location.of(nodes.stream().map(NodeName::text).collect(Collectors.joining(", "))))
         .saw(why, "the password, typed at a terminal, or passwordless sudo")
@@ -70,10 +69,5 @@ final class RootRules {
 
   private static String rule(String user) {
     return ", with the line '" + user + " ALL=(root) NOPASSWD: ALL':\n" + EDIT;
-  }
-
-  private static String user(String why) {
-    Matcher matcher = USER.matcher(why);
-    return matcher.find() ? matcher.group(1) : "that user";
   }
 }

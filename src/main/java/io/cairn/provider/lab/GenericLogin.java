@@ -57,7 +57,7 @@ final class GenericLogin {
   /** Fails unless the script ran and succeeded. */
   static void require(ScriptOutcome outcome, String purpose) {
     switch (outcome) {
-      case ScriptOutcome.Lost(String why) ->
+      case ScriptOutcome.Lost(String why, _) ->
           throw new LabFailure("Could not " + purpose + ": the connection was lost, " + why);
       case ScriptOutcome.Ended(var reply) -> {
         if (!reply.ok()) {

@@ -96,7 +96,7 @@ public record MonitoringLine(State state, String text) {
   }
 
   private static String why(Status status, NodeName node) {
-    return status.observed().nodes().get(node) instanceof NodeSurvey.Unreachable(var why)
+    return status.observed().nodes().get(node) instanceof NodeSurvey.Unreachable(var why, _)
         ? why.lines().findFirst().orElse("")
         : "was not probed";
   }

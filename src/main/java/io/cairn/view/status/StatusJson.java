@@ -53,7 +53,7 @@ public final class StatusJson {
           facts.unanswered().forEach(json.putObject("unanswered")::put);
         }
       }
-      case NodeSurvey.Unreachable(var why) -> json.put("why", why);
+      case NodeSurvey.Unreachable(var why, _) -> json.put("why", why);
       case null -> json.put("why", "was not probed");
     }
     json.set(

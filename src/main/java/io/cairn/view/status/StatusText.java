@@ -87,7 +87,7 @@ public final class StatusText {
   private List<String> backups() {
     List<String> lines = new ArrayList<>();
     status.aspects().stream()
-        .filter(aspect -> aspect.aspect().equals("backup"))
+        .filter(aspect -> aspect.aspect().equals(NodeState.BACKUP))
         .flatMap(
             aspect ->
                 Prose.wrapList(
@@ -132,7 +132,7 @@ public final class StatusText {
               Cell.of(facts.system().system()),
               Cell.of(clock(facts.system()) + (status.isSlow(node) ? ", slow" : "")),
               new Cell(Color.FAINT, aspects));
-      case NodeSurvey.Unreachable(var why) ->
+      case NodeSurvey.Unreachable(var why, _) ->
           List.of(
               mark(Health.FAILED),
               Cell.of(node.text()),

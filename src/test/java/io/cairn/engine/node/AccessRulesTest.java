@@ -2,6 +2,7 @@ package io.cairn.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.diagnostic.AccessFailure;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
 import io.cairn.engine.Engines;
@@ -10,6 +11,7 @@ import io.cairn.engine.fact.Observed;
 import io.cairn.engine.fact.Observed.NodeSurvey;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
+import io.cairn.host.LoginErrors;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -19,19 +21,17 @@ import org.junit.jupiter.api.Test;
 class AccessRulesTest {
   private static final NodeName NODE = new NodeName("n2");
 
-  private static final String REFUSED = Observed.NO_ROOT + ", and logged in as admin: ";
+  private static final String REFUSED = LoginErrors.NO_ROOT + ", and logged in as admin: ";
 
-  private final Cluster cluster =
+  private final Context declared =
       Stack.of("  r0: { type: drbd, over: /dev/disk/by-id/virtio-store1, nodes: [n1, n2] }\n")
-          .context()
-          .cluster();
+          .context();
+  private final Cluster cluster = declared.cluster();
 
   @Test
   void tellsAnotherHostKeyInOneSentence() {
     Finding finding =
-        AccessRules.unreachable(
-            cluster,
-            NODE,
+        finding(
             """
             @    WARNING: REMOTE HOST IDENTIFICATION HAS CHANGED!     @
             The fingerprint for the ED25519 key sent by the remote host is
@@ -52,9 +52,7 @@ class AccessRulesTest {
   @Test
   void asksForTheFirstLoginWhereNoHostKeyIsKnown() {
     Finding finding =
-        AccessRules.unreachable(
-            cluster,
-            NODE,
+        finding(
             "No ED25519 host key is known for 10.1.0.6 and you have requested strict checking.\n"
                 + "Host key verification failed.");
     assertThat(finding.title()).isEqualTo("Unknown host key");
@@ -65,9 +63,7 @@ class AccessRulesTest {
 
   @Test
   void tellsALoginWithoutRootFromSilence() {
-    assertThat(
-            AccessRules.unreachable(
-                cluster, NODE, "Cairn needs root there, and logged in as plain"))
+    assertThat(finding("Cairn needs root there, and logged in as plain"))
         .extracting(Finding::code, Finding::seen)
         .containsExactly("NODE-02", "Cairn needs root there, and logged in as plain");
   }
@@ -88,18 +84,20 @@ class AccessRulesTest {
   }
 
   private String remedy(String said) {
-    return AccessRules.unreachable(cluster, NODE, REFUSED + said)
-        .correction()
-        .lines()
-        .findFirst()
-        .orElseThrow();
+    return finding(REFUSED + said).correction().lines().findFirst().orElseThrow();
   }
 
   @Test
   void oneFindingForAllNodesThatLackThePassword() {
-    String why = Observed.NO_PASSWORD + ", and logged in as admin";
+    String why = "sudo asks for a password there, and logged in as admin";
     SequencedMap<NodeName, NodeSurvey> silent = new LinkedHashMap<>();
-    cluster.nodes().keySet().forEach(node -> silent.put(node, new NodeSurvey.Unreachable(why)));
+    cluster
+        .nodes()
+        .keySet()
+        .forEach(
+            node ->
+                silent.put(
+                    node, new NodeSurvey.Unreachable(why, new AccessFailure.NoPassword("admin"))));
     Engines engines = new Engines(List.of(new NodeEngine(List.of())));
     Context context = new Context(cluster, new Observed(silent), engines, Set.of());
     Finding finding = new NodeEngine(List.of()).check(context).getFirst();
@@ -116,11 +114,22 @@ class AccessRulesTest {
 
   @Test
   void tellsWhoElseWorksThere() {
-    assertThat(
-            AccessRules.unreachable(
-                cluster, NODE, "another Cairn works on this node: cairn apply by root on desk"))
+    assertThat(finding("another Cairn works on this node: cairn apply by root on desk"))
         .extracting(Finding::code, Finding::seen)
         .containsExactly(
             "NODE-15", "another Cairn works on this node: cairn apply by root on desk");
+  }
+
+  @Test
+  void onlyAMessageFromTheNodeProvesItAlive() {
+    assertThat(List.of(REFUSED, "banner\n" + LoginErrors.BUSY + ": ann"))
+        .allMatch(errors -> LoginErrors.parse(errors).provesAlive());
+    assertThat(List.of("", "No route to host", "Host key verification failed."))
+        .noneMatch(errors -> LoginErrors.parse(errors).provesAlive());
+  }
+
+  private Finding finding(String errors) {
+    return AccessRules.finding(
+        declared, NODE, new NodeSurvey.Unreachable(errors, LoginErrors.parse(errors)));
   }
 }

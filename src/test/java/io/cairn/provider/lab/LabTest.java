@@ -76,7 +76,7 @@ final class LabTest {
     try (SshHost host = new SshHost(node, lab.ssh(node), new NodeLock.Reading())) {
       return switch (host.run(script, "", _ -> {})) {
         case ScriptOutcome.Ended(var reply) -> (reply.out() + reply.err()).strip();
-        case ScriptOutcome.Lost(String why) -> "lost: " + why;
+        case ScriptOutcome.Lost(String why, _) -> "lost: " + why;
       };
     }
   }
