@@ -156,7 +156,7 @@ public record ResolveSplitBrain(
   }
 
   private static void show(SplitBrain.Side side, Session session) {
-    session.say(side.node() + ": " + side.role() + ", generation " + side.generation());
+    session.say(side.node() + ": " + side.roleText() + ", generation " + side.generation());
     session.say(
         "  changed since the split: " + side.changed().map(Size::toString).orElse("unknown"));
     session.say("  last written: " + side.lastWrite().map(Instant::toString).orElse("unknown"));

@@ -1,8 +1,12 @@
 package io.cairn.drill;
 
+import io.cairn.engine.DiskState;
+import io.cairn.engine.DrbdDeviceState;
+import io.cairn.engine.DrbdRole;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,10 +18,11 @@ import java.util.regex.Pattern;
  * @param boot differs after each boot
  * @param flags any of "quorate", "member" (Pacemaker has started the node agent) and "bans" (its
  *     peer)
- * @param state the resource's line of /proc/drbd, from "cs:" on
+ * @param state from the resource's line of /proc/drbd
  */
-public record Sample(NodeName node, long at, String boot, String flags, String state) {
-  private static final Pattern LINE = Pattern.compile("(\\S+) ([a-z,]+) (cs:.* ds:.*)");
+public record Sample(NodeName node, long at, String boot, String flags, DrbdDeviceState state) {
+  private static final Pattern LINE =
+      Pattern.compile("(\\S+) ([a-z,]+) " + DrbdDeviceState.PROC_FORMAT + ".*");
 
   /** Shell that reports several samples as progress; none while the resource is down. */
   public static String script(LayerName resource) {
@@ -41,7 +46,8 @@ public record Sample(NodeName node, long at, String boot, String flags, String s
   public static Optional<Sample> parse(NodeName node, long at, String line) {
     Matcher parts = LINE.matcher(line);
     return parts.matches()
-        ? Optional.of(new Sample(node, at, parts.group(1), parts.group(2), parts.group(3)))
+        ? Optional.of(
+            new Sample(node, at, parts.group(1), parts.group(2), DrbdDeviceState.of(parts)))
         : Optional.empty();
   }
 
@@ -54,32 +60,34 @@ public record Sample(NodeName node, long at, String boot, String flags, String s
   }
 
   boolean isPrimary() {
-    return state.contains(" ro:Primary/");
+    return state.role() == DrbdRole.PRIMARY;
   }
 
   boolean isConnected() {
-    return state.matches(".* ro:\\w+/(Primary|Secondary) .*");
+    return state.peerRole() != DrbdRole.UNKNOWN;
   }
 
   boolean isUpToDate() {
-    return state.contains(" ds:UpToDate/");
+    return state.disk() == DiskState.UP_TO_DATE;
   }
 
   /** Beside a diskless peer, DRBD calls a stale replica UpToDate too. */
   boolean isInSync() {
     return isConnected()
         && isUpToDate()
-        && (!state.contains("/Diskless ") || state.contains("Primary"));
+        && (state.peerDisk() != DiskState.DISKLESS || state.hasPrimary());
   }
 
   /** Whether the replica was outdated or being resynced, or had no disk. */
   boolean lacksData() {
-    return state.matches(".* ds:(Inconsistent|Outdated|Diskless)/.*");
+    return Set.of(DiskState.INCONSISTENT, DiskState.OUTDATED, DiskState.DISKLESS)
+        .contains(state.disk());
   }
 
   /** Whether DRBD's metadata marks the peer's replica as the older one. */
   boolean knowsPeerIsOlder() {
-    return state.contains(" ds:UpToDate/Outdated ") || state.contains(" ds:UpToDate/Inconsistent ");
+    return isUpToDate()
+        && (state.peerDisk() == DiskState.OUTDATED || state.peerDisk() == DiskState.INCONSISTENT);
   }
 
   /** Whether the node writes without its peer, or has banned the peer in order to do so. */

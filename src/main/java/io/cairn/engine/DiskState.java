@@ -1,10 +1,11 @@
 package io.cairn.engine;
 
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * The state of a DRBD replica's disk (User's Guide 8.4, "Disk states"). As text it is DRBD's own
- * word.
+ * word (drbd_strings.c, {@code drbd_disk_s_names}). DRBD 9 adds Detaching.
  */
 public enum DiskState {
   DISKLESS("Diskless"),
@@ -25,7 +26,12 @@ public enum DiskState {
 
   /** The state of that name; {@link #UNKNOWN} for any other word. */
   public static DiskState of(String word) {
-    return Stream.of(values()).filter(state -> state.word.equals(word)).findFirst().orElse(UNKNOWN);
+    return named(word).orElse(UNKNOWN);
+  }
+
+  /** The state of that name, if DRBD 8.4 has one. */
+  public static Optional<DiskState> named(String word) {
+    return Stream.of(values()).filter(state -> state.word.equals(word)).findFirst();
   }
 
   /** Whether the replica has lost its backing disk. */

@@ -1,5 +1,6 @@
 package io.cairn.handover;
 
+import io.cairn.engine.ConnectionState;
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.DrbdFacts;
@@ -95,7 +96,10 @@ record ForeignNode(NodeName name, ForeignServer server) {
   boolean isDisconnected() {
     return server.drbd().resources().values().stream()
         .flatMap(resource -> server.state(resource).stream())
-        .anyMatch(state -> state.connection().matches("StandAlone|WFConnection"));
+        .anyMatch(
+            state ->
+                state.connection() == ConnectionState.STANDALONE
+                    || state.connection() == ConnectionState.WF_CONNECTION);
   }
 
   boolean freezesWithoutPeer(Layer.Drbd resource) {

@@ -3,6 +3,7 @@ package io.cairn.handover;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
+import io.cairn.engine.ConnectionState;
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.command.ExternalMetadata;
 import io.cairn.engine.drbd.state.DeclaredResources;
@@ -178,7 +179,7 @@ record HandOverRules(Context context) {
     }
     if (node.server()
         .state(resource)
-        .filter(state -> state.connection().equals("Connected") && state.isUpToDate())
+        .filter(state -> state.connection() == ConnectionState.CONNECTED && state.isUpToDate())
         .isEmpty()) {
       findings.add(
           refusal(

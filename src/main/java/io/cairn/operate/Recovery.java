@@ -106,7 +106,7 @@ public final class Recovery {
       splits.forEach(
           (resource, split) -> {
             if (!node.equals(keep)
-                && split.on(node).filter(side -> side.role().equals("Primary")).isPresent()) {
+                && split.on(node).filter(SplitBrain.Side::isPrimary).isPresent()) {
               upper.addAll(cluster.upFrom(resource));
             }
           });

@@ -4,8 +4,10 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.MessageCode;
 import io.cairn.engine.Activity;
+import io.cairn.engine.ConnectionState;
 import io.cairn.engine.Context;
 import io.cairn.engine.DiskState;
+import io.cairn.engine.DrbdRole;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.Measured;
@@ -14,7 +16,6 @@ import io.cairn.engine.drbd.check.DrbdRules;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.drbd.state.ProcDrbd;
-import io.cairn.engine.drbd.state.Role;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Locale;
@@ -161,7 +162,7 @@ final class DrbdStates {
   }
 
   private static Health health(ProcDrbd.Minor minor, boolean isSplit) {
-    if (isSplit || minor.isSuspended() || minor.connection().equals("StandAlone")) {
+    if (isSplit || minor.isSuspended() || minor.connection() == ConnectionState.STANDALONE) {
       return Health.FAILED;
     }
     if (minor.isPaused()) {
@@ -181,7 +182,7 @@ final class DrbdStates {
   }
 
   private static String detail(ProcDrbd.Minor minor, Optional<String> apart) {
-    String connection = apart.orElseGet(() -> ConnectionStateText.words(minor.connection()));
+    String connection = apart.orElseGet(() -> ConnectionStateText.words(minor));
     return minor.disk() + ", " + connection + (minor.isSuspended() ? ", I/O suspended" : "");
   }
 
@@ -193,7 +194,7 @@ final class DrbdStates {
     return minor.isSyncTarget() ? "resyncing from " + peer : "resyncing to " + peer;
   }
 
-  private static Activity activity(Role role) {
-    return new Activity(role.toString().toLowerCase(Locale.ROOT), role == Role.PRIMARY);
+  private static Activity activity(DrbdRole role) {
+    return new Activity(role.toString().toLowerCase(Locale.ROOT), role == DrbdRole.PRIMARY);
   }
 }

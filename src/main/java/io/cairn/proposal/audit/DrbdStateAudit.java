@@ -3,6 +3,7 @@ package io.cairn.proposal.audit;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
+import io.cairn.engine.ConnectionState;
 import io.cairn.engine.drbd.state.ProcDrbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.proposal.foreign.DrbdConf;
@@ -105,7 +106,7 @@ record DrbdStateAudit(ForeignCluster cluster) {
                     state
                         .map(
                             it ->
-                                it.connection()
+                                it.connectionWord()
                                     + ", "
                                     + it.disk()
                                     + (it.isSuspended() ? ", I/O suspended" : ""))
@@ -122,7 +123,10 @@ record DrbdStateAudit(ForeignCluster cluster) {
     List<String> commands = server.adjustments(resource);
     // a resource that is down or StandAlone always needs commands, and is reported as such
     boolean isUp =
-        server.state(resource).filter(it -> !it.connection().equals("StandAlone")).isPresent();
+        server
+            .state(resource)
+            .filter(it -> it.connection() != ConnectionState.STANDALONE)
+            .isPresent();
     return commands.isEmpty() || !isUp
         ? Optional.empty()
         : Optional.of(

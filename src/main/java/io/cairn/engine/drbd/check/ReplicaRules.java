@@ -3,15 +3,16 @@ package io.cairn.engine.drbd.check;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
+import io.cairn.engine.ConnectionState;
 import io.cairn.engine.Context;
 import io.cairn.engine.DiskState;
+import io.cairn.engine.DrbdRole;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.plan.ReplicaRebuild;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.plan.SplitBrain;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.ProcDrbd;
-import io.cairn.engine.drbd.state.Role;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Failover;
 import io.cairn.graph.unit.Size;
@@ -91,7 +92,7 @@ public record ReplicaRules(ResourceView view, Context context) {
     if (!minor.isUpToDate()
         || !minor.disk().peer().isDetached()
         || minor.isPrimary()
-        || minor.role().peer() == Role.PRIMARY
+        || minor.role().peer() == DrbdRole.PRIMARY
         || view.wasLastPrimary(on)
         || ReplicaRebuild.of(view).isPresent()
         || context.mayDestroy(view.declared())) {
@@ -168,8 +169,8 @@ public record ReplicaRules(ResourceView view, Context context) {
   }
 
   private Optional<Finding> differs(ResourceView.OnNode on, ProcDrbd.Minor minor) {
-    return minor.connection().equals("Connected")
-            && minor.disk().toString().equals("UpToDate/UpToDate")
+    return minor.connection() == ConnectionState.CONNECTED
+            && minor.isUpToDateOnBoth()
             && minor.outOfSync().filter(size -> size.bytes() > 0).isPresent()
         ? Optional.of(
             Finding.warning(Code.DRBD_OUT_OF_SYNC)
@@ -247,6 +248,7 @@ public record ReplicaRules(ResourceView view, Context context) {
     String roles = side.lastRoleChange().map(word -> ", last change of role " + word).orElse("");
     String parted = side.partedAt().map(time -> ", disconnected since " + time).orElse("");
     String written = side.lastWrite().map(time -> ", last written " + time).orElse("");
-    return "%s: %s, %s%s%s%s.".formatted(side.node(), side.role(), what, written, roles, parted);
+    return "%s: %s, %s%s%s%s."
+        .formatted(side.node(), side.roleText(), what, written, roles, parted);
   }
 }

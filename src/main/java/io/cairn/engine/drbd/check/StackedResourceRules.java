@@ -41,7 +41,7 @@ final class StackedResourceRules {
             on ->
                 Finding.error(Code.DRBD_GROWTH_NEEDS_ALL_NODES)
                     .at(Location.replica(view.name(), on.node()))
-                    .saw(on.minor().orElseThrow().connection(), "connected")
+                    .saw(on.minor().orElseThrow().connectionWord(), "connected")
                     .because(
                         "Its backing device is declared larger. The disks of all three nodes are measured before the resize, and the"
                             + " added space is resynced to each.",

@@ -3,6 +3,7 @@ package io.cairn.engine.drbd.check;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
+import io.cairn.engine.ConnectionState;
 import io.cairn.engine.Context;
 import io.cairn.engine.DiskState;
 import io.cairn.engine.drbd.plan.ReplicaRebuild;
@@ -69,10 +70,11 @@ record StateRules(ResourceView view, Context context) {
     }
     String seen =
         apart.stream()
-            .map(on -> on.node() + ": " + on.minor().orElseThrow().connection())
+            .map(on -> on.node() + ": " + on.minor().orElseThrow().connectionWord())
             .collect(Collectors.joining(", "));
     boolean gaveUp =
-        apart.stream().anyMatch(on -> on.minor().orElseThrow().connection().equals("StandAlone"));
+        apart.stream()
+            .anyMatch(on -> on.minor().orElseThrow().connection() == ConnectionState.STANDALONE);
     return Optional.of(gaveUp ? standAlone(seen) : waiting(seen));
   }
 

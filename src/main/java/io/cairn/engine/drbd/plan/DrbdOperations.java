@@ -1,5 +1,6 @@
 package io.cairn.engine.drbd.plan;
 
+import io.cairn.engine.ConnectionState;
 import io.cairn.engine.Context;
 import io.cairn.engine.DiskState;
 import io.cairn.engine.drbd.command.DrbdCommands;
@@ -87,7 +88,7 @@ public record DrbdOperations(ResourceView view, Context context) {
     for (ResourceView.OnNode on : view.seen()) {
       boolean isDown = on.minor().isEmpty();
       boolean gaveUp =
-          on.minor().filter(minor -> minor.connection().equals("StandAlone")).isPresent();
+          on.minor().filter(minor -> minor.connection() == ConnectionState.STANDALONE).isPresent();
       if (isDown || gaveUp) {
         steps.add(
             Step.layer(view.name(), "connect", on.node())

@@ -1,11 +1,11 @@
 package io.cairn.engine.drbd.plan;
 
 import io.cairn.engine.Context;
+import io.cairn.engine.DrbdRole;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.HolderMark;
 import io.cairn.engine.drbd.state.ProcDrbd;
-import io.cairn.engine.drbd.state.Role;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
@@ -87,7 +87,8 @@ public final class PrimaryPlacement {
     NodeName node = view.active().getFirst();
     boolean isElsewhere =
         view.seen().stream()
-            .anyMatch(on -> on.minor().filter(m -> m.role().peer() == Role.PRIMARY).isPresent());
+            .anyMatch(
+                on -> on.minor().filter(m -> m.role().peer() == DrbdRole.PRIMARY).isPresent());
     Optional<ResourceView.OnNode> target = view.on(node);
     if (isElsewhere || target.isEmpty() || !mayPromote(target.get())) {
       return List.of();
@@ -230,9 +231,7 @@ public final class PrimaryPlacement {
   }
 
   private static boolean isInSync(ResourceView.OnNode on) {
-    return on.minor()
-        .filter(m -> m.isConnected() && m.disk().toString().equals("UpToDate/UpToDate"))
-        .isPresent();
+    return on.minor().filter(m -> m.isConnected() && m.isUpToDateOnBoth()).isPresent();
   }
 
   private Step adopt(ResourceView.OnNode primary, List<Command> marking) {

@@ -1,7 +1,9 @@
 package io.cairn.engine.drbd.plan;
 
+import io.cairn.engine.ConnectionState;
 import io.cairn.engine.Context;
 import io.cairn.engine.DiskState;
+import io.cairn.engine.DrbdRole;
 import io.cairn.engine.drbd.command.DrbdGuards;
 import io.cairn.engine.drbd.command.DrbdWaits;
 import io.cairn.engine.drbd.state.BackingContent;
@@ -14,7 +16,6 @@ import io.cairn.engine.drbd.state.MinorPortAllocation;
 import io.cairn.engine.drbd.state.ProcDrbd;
 import io.cairn.engine.drbd.state.ResourceFacts;
 import io.cairn.engine.drbd.state.ResourceFile;
-import io.cairn.engine.drbd.state.Role;
 import io.cairn.engine.step.Condition;
 import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;
@@ -78,7 +79,7 @@ public record ResourceView(
 
     /** Whether the node is not even trying to connect. */
     public boolean isStandAlone() {
-      return minor.filter(seen -> seen.connection().equals("StandAlone")).isPresent();
+      return minor.filter(seen -> seen.connection() == ConnectionState.STANDALONE).isPresent();
     }
 
     public boolean isUpToDate() {
@@ -375,7 +376,7 @@ public record ResourceView(
 
   private Optional<NodeName> toldByPeer() {
     return seen.stream()
-        .filter(one -> one.minor().filter(m -> m.role().peer() == Role.PRIMARY).isPresent())
+        .filter(one -> one.minor().filter(m -> m.role().peer() == DrbdRole.PRIMARY).isPresent())
         .map(one -> peerOf(one.node()))
         .findFirst();
   }

@@ -2,6 +2,7 @@ package io.cairn.engine.drbd.plan;
 
 import io.cairn.engine.BlockConsumer;
 import io.cairn.engine.Context;
+import io.cairn.engine.DrbdRole;
 import io.cairn.engine.drbd.state.GenerationIds;
 import io.cairn.engine.drbd.state.KernelLog;
 import io.cairn.engine.drbd.state.ProcDrbd;
@@ -39,7 +40,7 @@ public record SplitBrain(LayerName resource, Past past, List<Side> sides) {
   /**
    * One replica.
    *
-   * @param role {@code Primary} or {@code Secondary} now
+   * @param role the current role; empty if the resource is down
    * @param generation the current data generation; differs between the sides
    * @param changed the amount written here since the split, in DRBD's 4 KiB blocks; empty if the
    *     resource is down
@@ -52,7 +53,7 @@ public record SplitBrain(LayerName resource, Past past, List<Side> sides) {
    */
   public record Side(
       NodeName node,
-      String role,
+      Optional<DrbdRole> role,
       String generation,
       Optional<Size> changed,
       List<String> roles,
@@ -61,6 +62,15 @@ public record SplitBrain(LayerName resource, Past past, List<Side> sides) {
       Optional<Instant> lastWrite) {
     public Side {
       roles = List.copyOf(roles);
+    }
+
+    public boolean isPrimary() {
+      return role.equals(Optional.of(DrbdRole.PRIMARY));
+    }
+
+    /** The role for messages. */
+    public String roleText() {
+      return role.map(DrbdRole::toString).orElse("down");
     }
 
     /** The node's last promotion or demotion, with its time. */
@@ -94,7 +104,7 @@ public record SplitBrain(LayerName resource, Past past, List<Side> sides) {
   private static Side side(ResourceView view, ResourceView.OnNode on, Context context) {
     return new Side(
         on.node(),
-        on.minor().map(minor -> minor.role().local().toString()).orElse("down"),
+        on.minor().map(minor -> minor.role().local()),
         on.ids().map(GenerationIds::currentText).orElse(""),
         on.minor().flatMap(ProcDrbd.Minor::outOfSync),
         on.known().roles(),

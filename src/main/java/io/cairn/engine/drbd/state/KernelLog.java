@@ -9,7 +9,7 @@ import io.cairn.graph.name.LayerName;
  */
 public final class KernelLog {
   /** The connection states from Connected upwards (drbd_strings.c). */
-  static final String CONNECTED =
+  private static final String CONNECTED =
       "(Connected|Ahead|Behind|WFBitMap[ST]|[A-Za-z]*Sync[A-Za-z]+|Verify[ST])";
 
   /**

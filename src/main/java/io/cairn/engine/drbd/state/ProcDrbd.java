@@ -1,6 +1,9 @@
 package io.cairn.engine.drbd.state;
 
+import io.cairn.engine.ConnectionState;
 import io.cairn.engine.DiskState;
+import io.cairn.engine.DrbdDeviceState;
+import io.cairn.engine.DrbdRole;
 import io.cairn.engine.LayerState;
 import io.cairn.graph.unit.Size;
 import java.time.Duration;
@@ -20,7 +23,7 @@ public record ProcDrbd(String version, List<Minor> minors) {
   private static final Pattern VERSION = Pattern.compile("(?m)^version: (\\S+)");
   private static final Pattern DEVICE =
       Pattern.compile(
-          "\\s*(\\d+): cs:(\\S+) ro:([^/\\s]+)/(\\S+) ds:([^/\\s]+)/(\\S+) ([ABC]?)\\s+(\\S+)\\s*");
+          "\\s*(\\d+): " + DrbdDeviceState.PROC_FORMAT + " [ABC]?\\s+(?<flags>\\S+)\\s*");
   private static final Pattern OUT_OF_SYNC = Pattern.compile("\\boos:(\\d+)");
   private static final Pattern DONE = Pattern.compile("(?:sync'ed|verified): *(\\d+)(?:\\.\\d+)?%");
   private static final Pattern LEFT = Pattern.compile("finish: (\\d+):(\\d+):(\\d+)");
@@ -33,41 +36,40 @@ public record ProcDrbd(String version, List<Minor> minors) {
   /**
    * One device. The states have DRBD's own names (drbdadm-8.4(8), cstate, role, dstate).
    *
+   * @param connectionWord the connection state as DRBD printed it, even an unknown one; for
+   *     messages
    * @param flags the reasons why I/O or a resync is suspended (User's Guide 8.4, "I/O state flags")
    * @param outOfSync the amount known to differ from the peer
    * @param progress of a running resync or verification
    */
   public record Minor(
       int number,
-      String connection,
-      Pair<Role> role,
+      ConnectionState connection,
+      String connectionWord,
+      Pair<DrbdRole> role,
       Pair<DiskState> disk,
       String flags,
       Optional<Size> outOfSync,
       Optional<Progress> progress) {
 
-    /** Whether the peer is connected, in any replication state. */
+    /**
+     * Whether the peer is connected, in any replication state. An unknown state is no proof that
+     * the peer is gone.
+     */
     public boolean isConnected() {
-      return !List.of(
-              "StandAlone",
-              "Disconnecting",
-              "Unconnected",
-              "Timeout",
-              "BrokenPipe",
-              "NetworkFailure",
-              "ProtocolError",
-              "TearDown",
-              "WFConnection",
-              "WFReportParams")
-          .contains(connection);
+      return !connection.isDisconnected();
     }
 
     public boolean isPrimary() {
-      return role.local() == Role.PRIMARY;
+      return role.local() == DrbdRole.PRIMARY;
     }
 
     public boolean isUpToDate() {
       return disk.local() == DiskState.UP_TO_DATE;
+    }
+
+    public boolean isUpToDateOnBoth() {
+      return isUpToDate() && disk.peer() == DiskState.UP_TO_DATE;
     }
 
     /** Whether I/O is suspended. */
@@ -77,7 +79,7 @@ public record ProcDrbd(String version, List<Minor> minors) {
 
     /** Whether the resync was paused manually, on either node. */
     public boolean isPaused() {
-      return connection.startsWith("PausedSync");
+      return connection.isPaused();
     }
 
     /** Whether the resync was paused on this node. */
@@ -86,18 +88,15 @@ public record ProcDrbd(String version, List<Minor> minors) {
     }
 
     public boolean isSyncing() {
-      return connection.contains("Sync") || connection.startsWith("WFBitMap");
+      return connection.isSyncing();
     }
 
     public boolean isSyncTarget() {
-      return connection.endsWith("SyncT")
-          || connection.endsWith("SyncTarget")
-          || connection.equals("WFBitMapT")
-          || connection.equals("WFSyncUUID");
+      return connection.isSyncTarget();
     }
 
     public boolean isVerifying() {
-      return connection.startsWith("Verify");
+      return connection.isVerifying();
     }
   }
 
@@ -148,12 +147,14 @@ public record ProcDrbd(String version, List<Minor> minors) {
 
   private static Minor minor(Matcher device, String details) {
     Matcher outOfSync = OUT_OF_SYNC.matcher(details);
+    DrbdDeviceState state = DrbdDeviceState.of(device);
     return new Minor(
         Integer.parseInt(device.group(1)),
-        device.group(2),
-        new Pair<>(Role.of(device.group(3)), Role.of(device.group(4))),
-        new Pair<>(DiskState.of(device.group(5)), DiskState.of(device.group(6))),
-        device.group(8),
+        state.connection(),
+        device.group("conn"),
+        new Pair<>(state.role(), state.peerRole()),
+        new Pair<>(state.disk(), state.peerDisk()),
+        device.group("flags"),
         outOfSync.find()
             ? Optional.of(new Size(Long.parseLong(outOfSync.group(1)) * 1024))
             : Optional.empty(),

@@ -1,13 +1,15 @@
 package io.cairn.engine.drbd.state;
 
+import io.cairn.engine.ConnectionState;
+import io.cairn.engine.DiskState;
+import io.cairn.engine.DrbdDeviceState;
+import io.cairn.engine.DrbdRole;
 import io.cairn.engine.fact.Probe;
 import io.cairn.graph.name.LayerName;
 import io.cairn.shell.Reply;
 import io.cairn.shell.Script;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -18,51 +20,28 @@ import java.util.regex.Pattern;
  * on a failed disk, and loses the Outdated flag beside a diskless peer (drbd_state.c, {@code
  * sanitize_state}).
  *
- * @param state DRBD's state after the last line, by the names of {@code print_state_change}
+ * @param state DRBD's state after the last line
  * @param lastContact empty if the log does not reach back that far, or the replica is still in sync
  */
 public record ReplicaHistory(
-    Map<String, String> state, Status status, Optional<LastContact> lastContact) {
+    DrbdDeviceState state, Status status, Optional<LastContact> lastContact) {
+  private static final DrbdDeviceState DOWN =
+      new DrbdDeviceState(
+          ConnectionState.STANDALONE,
+          DrbdRole.SECONDARY,
+          DrbdRole.UNKNOWN,
+          DiskState.DISKLESS,
+          DiskState.UNKNOWN);
+
   /** The history without a log. */
   public static final ReplicaHistory UNKNOWN =
-      new ReplicaHistory(Map.of(), Status.UNKNOWN, Optional.empty());
+      new ReplicaHistory(DOWN, Status.UNKNOWN, Optional.empty());
 
   private static final String END_OF_BOOT = " end of boot";
   private static final Pattern TIME =
       Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(Z|[+-]\\d\\d:?\\d\\d)");
   private static final Pattern CHANGE =
       Pattern.compile("\\b(role|peer|conn|disk|pdsk)\\( (\\w+) -> (\\w+) \\)");
-
-  private static final Map<String, String> DOWN =
-      Map.of(
-          "role",
-          "Secondary",
-          "peer",
-          "Unknown",
-          "conn",
-          "StandAlone",
-          "disk",
-          "Diskless",
-          "pdsk",
-          "DUnknown");
-
-  /** The values that are assumed if the log never changes them. */
-  private static final Map<String, String> STANDBY =
-      Map.of(
-          "role",
-          "Secondary",
-          "peer",
-          "Primary",
-          "conn",
-          "Connected",
-          "disk",
-          "UpToDate",
-          "pdsk",
-          "UpToDate");
-
-  public ReplicaHistory {
-    state = Map.copyOf(state);
-  }
 
   /** The replica in comparison with its peer's. */
   public enum Status {
@@ -97,19 +76,26 @@ public record ReplicaHistory(
   }
 
   /** The log's beginning may have been rotated away. Each value held until its first change. */
-  private static Map<String, String> firstState(String log) {
+  private static DrbdDeviceState firstState(String log) {
     int end = log.indexOf(END_OF_BOOT);
-    Map<String, String> first = new HashMap<>();
-    CHANGE
-        .matcher(end < 0 ? log : log.substring(0, end))
-        .results()
-        .forEach(change -> first.putIfAbsent(change.group(1), change.group(2)));
-    if (first.isEmpty()) {
+    List<MatchResult> changes =
+        CHANGE.matcher(end < 0 ? log : log.substring(0, end)).results().toList();
+    if (changes.isEmpty()) {
       return DOWN;
     }
     // only a disk of this boot is known to have stayed attached
-    first.putIfAbsent("disk", end < 0 ? "UpToDate" : "DUnknown");
-    STANDBY.forEach(first::putIfAbsent);
+    DiskState disk = end < 0 ? DiskState.UP_TO_DATE : DiskState.UNKNOWN;
+    // a value that the log never changes is assumed to be that of a healthy standby
+    DrbdDeviceState first =
+        new DrbdDeviceState(
+            ConnectionState.CONNECTED,
+            DrbdRole.SECONDARY,
+            DrbdRole.PRIMARY,
+            disk,
+            DiskState.UP_TO_DATE);
+    for (MatchResult change : changes.reversed()) {
+      first = first.withLogged(change.group(1), change.group(2));
+    }
     return first;
   }
 
@@ -120,7 +106,7 @@ public record ReplicaHistory(
     }
     if (line.endsWith(END_OF_BOOT)) {
       // a crash may have lost the end of the resync; if it did not end, DRBD's metadata says so
-      if (is(state, "disk", "Inconsistent")) {
+      if (state.disk() == DiskState.INCONSISTENT) {
         return new ReplicaHistory(DOWN, Status.UNKNOWN, lastContact);
       }
       return enter(DOWN, Optional.of(LastContact.of(time.group(), now, LastContact.End.LOG)));
@@ -129,17 +115,17 @@ public record ReplicaHistory(
     if (changes.isEmpty()) {
       return this;
     }
-    Map<String, String> from = new HashMap<>(state);
-    Map<String, String> to = new HashMap<>(from);
+    DrbdDeviceState from = state;
+    DrbdDeviceState to = state;
     for (MatchResult change : changes) {
-      from.put(change.group(1), change.group(2));
-      to.put(change.group(1), change.group(3));
+      from = from.withLogged(change.group(1), change.group(2));
+      to = to.withLogged(change.group(1), change.group(3));
     }
     return enter(from, Optional.empty())
         .enter(to, Optional.of(LastContact.of(time.group(), now, LastContact.End.REPLICATION)));
   }
 
-  private ReplicaHistory enter(Map<String, String> next, Optional<LastContact> time) {
+  private ReplicaHistory enter(DrbdDeviceState next, Optional<LastContact> time) {
     Status then = statusIn(next);
     if (then == Status.IN_SYNC) {
       return new ReplicaHistory(next, then, Optional.empty());
@@ -147,31 +133,37 @@ public record ReplicaHistory(
     return new ReplicaHistory(next, then, status == Status.IN_SYNC ? time : lastContact);
   }
 
-  private Status statusIn(Map<String, String> next) {
-    boolean isConnected = is(next, "conn", KernelLog.CONNECTED);
-    boolean isUpToDate = is(next, "disk", "UpToDate");
-    boolean isInUse = is(next, "role", "Primary") || is(next, "peer", "Primary");
-    boolean isCompared = is(next, "pdsk", "Inconsistent|Outdated|Consistent|UpToDate");
+  private Status statusIn(DrbdDeviceState next) {
+    boolean isConnected = next.connection().isConnected();
+    boolean isUpToDate = next.disk() == DiskState.UP_TO_DATE;
+    boolean isInUse = next.hasPrimary();
+    boolean isCompared =
+        switch (next.peerDisk()) {
+          case INCONSISTENT, OUTDATED, CONSISTENT, UP_TO_DATE -> true;
+          case DISKLESS, ATTACHING, FAILED, NEGOTIATING, UNKNOWN -> false;
+        };
     if (isConnected && isUpToDate && (isCompared || status == Status.IN_SYNC)) {
       return Status.IN_SYNC;
     }
-    if (isUpToDate && is(next, "role", "Primary")) {
+    if (isUpToDate && next.role() == DrbdRole.PRIMARY) {
       // a promotion has made this replica the valid one
       return Status.UNKNOWN;
     }
     boolean isLeftOut =
-        isConnected && isInUse && is(next, "pdsk", "UpToDate") && !is(next, "disk", "DUnknown");
+        isConnected
+            && isInUse
+            && next.peerDisk() == DiskState.UP_TO_DATE
+            && next.disk() != DiskState.UNKNOWN;
     boolean leavesLivePrimary =
         status == Status.IN_SYNC
-            && is(state, "peer", "Primary")
-            && is(state, "pdsk", "UpToDate")
-            && is(next, "conn", "Disconnecting|TearDown");
-    return status == Status.STALE || isLeftOut || leavesLivePrimary || is(next, "disk", "Outdated")
+            && state.peerRole() == DrbdRole.PRIMARY
+            && state.peerDisk() == DiskState.UP_TO_DATE
+            && next.connection().isClosing();
+    return status == Status.STALE
+            || isLeftOut
+            || leavesLivePrimary
+            || next.disk() == DiskState.OUTDATED
         ? Status.STALE
         : Status.UNKNOWN;
-  }
-
-  private static boolean is(Map<String, String> state, String field, String values) {
-    return state.getOrDefault(field, "").matches(values);
   }
 }

@@ -3,6 +3,7 @@ package io.cairn.engine.drbd.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
+import io.cairn.engine.ConnectionState;
 import io.cairn.engine.drbd.Recorded;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -65,5 +66,29 @@ class ProcDrbdTest {
     assertThat(ProcDrbd.parse("")).isEqualTo(new ProcDrbd("", List.of()));
     assertThat(ProcDrbd.parse("version: 8.4.11 (api:1/proto:86-101)\n 0: cs:Conn"))
         .isEqualTo(new ProcDrbd("8.4.11", List.of()));
+  }
+
+  @Test
+  void takesAnUnknownStateForNeitherHealthyNorDisconnected() {
+    ProcDrbd.Minor minor =
+        ProcDrbd.parse(" 0: cs:TOO_LARGE ro:New/New ds:New/New C r-----").minors().getFirst();
+    assertThat(line(minor)).isEqualTo("0 ? Unknown/Unknown DUnknown/DUnknown oos ? connected");
+    assertThat(minor.connectionWord()).isEqualTo("TOO_LARGE");
+    assertThat(minor.connection().isConnected()).isFalse();
+  }
+
+  @Test
+  void classifiesEveryConnectionStateAsItsNameSays() {
+    for (ConnectionState state : ConnectionState.values()) {
+      String word = state.toString();
+      assertThat(ConnectionState.of(word)).isEqualTo(state);
+      assertThat(state.isConnected())
+          .as(word)
+          .isEqualTo(("conn( " + word + " -> Timeout )").matches(KernelLog.LOSS));
+      assertThat(state.isSyncing()).as(word).isEqualTo(word.matches(".*Sync.*|WFBitMap."));
+      assertThat(state.isSyncTarget())
+          .as(word)
+          .isEqualTo(word.matches(".*SyncT.*|WFBitMapT|WFSyncUUID"));
+    }
   }
 }
