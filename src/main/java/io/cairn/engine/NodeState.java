@@ -1,6 +1,7 @@
 package io.cairn.engine;
 
 import io.cairn.diagnostic.Finding;
+import io.cairn.graph.name.NetworkName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.shell.Printable;
@@ -15,8 +16,16 @@ import java.util.List;
  */
 public record NodeState(
     NodeName node, String aspect, Health health, String detail, List<Finding> findings) {
+  /** The aspect of a node's backups. */
+  public static final String BACKUP = "backup";
+
   public NodeState {
     detail = IpAddress.shortenedIn(Printable.text(detail));
     findings = List.copyOf(findings);
+  }
+
+  /** The aspect of a node's link to that network. */
+  public static String aspectOf(NetworkName network) {
+    return "network " + network;
   }
 }

@@ -12,6 +12,7 @@ import io.cairn.graph.Neighbors;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 public record OmittedUser(Layer lower, NodeName node, String words) {
   /** The first use on any node. */
   public static Optional<OmittedUser> of(Layer lower, Context context) {
-    return all(lower, context).findFirst();
+    return all(lower, context, OmittedUser::uses).findFirst();
   }
 
   /** An omitted DRBD resource whose metadata is at the end of that layer's device. */
@@ -32,8 +33,9 @@ public record OmittedUser(Layer lower, NodeName node, String words) {
     Neighbors neighbors = Neighbors.in(context.cluster());
     return Stream.concat(Stream.of(layer), neighbors.intermediates(layer).stream())
         .filter(lower -> context.cluster().above(lower).isEmpty())
-        .flatMap(lower -> all(lower, context))
-        .filter(user -> user.words().contains(" /dev/drbd"))
+        .flatMap(
+            lower ->
+                all(lower, context, (facts, device) -> facts.blocks().drbdUsers(device).stream()))
         .findFirst();
   }
 
@@ -54,23 +56,30 @@ public record OmittedUser(Layer lower, NodeName node, String words) {
         .map(user -> user.refusal("The device would grow, and DRBD would not find its metadata."));
   }
 
-  private static Stream<OmittedUser> all(Layer lower, Context context) {
+  private static Stream<OmittedUser> all(
+      Layer lower,
+      Context context,
+      BiFunction<NodeFacts, BlockDevices.Device, Stream<String>> uses) {
     return context.cluster().nodesOf(lower).stream()
         .filter(node -> !OmittedLayers.on(node, context).units().isEmpty())
-        .flatMap(node -> uses(lower, node, context).map(use -> new OmittedUser(lower, node, use)));
+        .flatMap(
+            node ->
+                device(lower, node, context).stream()
+                    .flatMap(device -> uses.apply(context.facts(node).orElseThrow(), device))
+                    .map(use -> new OmittedUser(lower, node, use)));
   }
 
-  private static Stream<String> uses(Layer lower, NodeName node, Context context) {
-    NodeFacts facts = context.facts(node).orElseThrow();
-    BlockDevices blocks = facts.blocks();
+  private static Optional<BlockDevices.Device> device(Layer lower, NodeName node, Context context) {
+    BlockDevices blocks = context.facts(node).orElseThrow().blocks();
     return context
         .engines()
         .of(lower, BlockProvider.class)
         .flatMap(engine -> engine.device(lower, node, context))
-        .flatMap(blocks::at)
-        .stream()
-        .flatMap(
-            device -> Stream.concat(blocks.users(device).stream(), facts.writers(device).stream()));
+        .flatMap(blocks::at);
+  }
+
+  private static Stream<String> uses(NodeFacts facts, BlockDevices.Device device) {
+    return Stream.concat(facts.blocks().users(device).stream(), facts.writers(device).stream());
   }
 
   /** As in {@code vol is in use on node1 (mounted at /srv)}. */

@@ -70,6 +70,15 @@ public record FirewallPorts(
             what, Transport.TCP, port, port, Stream.concat(clients.stream(), nodes).toList());
   }
 
+  public PortPurpose purpose() {
+    return PortPurpose.parse(what);
+  }
+
+  /** The name of the layer in the label; empty if the purpose has no layer. */
+  public String layer() {
+    return what.substring(purpose().label().length());
+  }
+
   /** The same sources for another port. */
   public FirewallPorts at(int port) {
     return new FirewallPorts(what, transport, port, port, from);

@@ -1,5 +1,6 @@
 package io.cairn.cluster.grammar;
 
+import io.cairn.cluster.yaml.Problem;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.SourceSpan;
 import io.cairn.cluster.yaml.Value;
@@ -39,11 +40,8 @@ public final class FormReader {
   /** The whole file, without its invalid entries. */
   public Optional<Value.Fields> file(Node root) {
     return root instanceof MappingNode mapping
-        ? Optional.of(fixed(mapping, Grammar.FILE, new Place("the file", SourceSpan.START)))
-        : reject(
-            root,
-            new Place("the file", SourceSpan.START),
-            "a mapping with the keys " + join(Grammar.FILE.names()));
+        ? Optional.of(fixed(mapping, Grammar.FILE, Place.ROOT))
+        : reject(root, Place.ROOT, "a mapping with the keys " + join(Grammar.FILE.names()));
   }
 
   /**
@@ -53,8 +51,14 @@ public final class FormReader {
    * @param name the key that holds it
    */
   record Place(String path, SourceSpan name) {
+    static final Place ROOT = new Place("the file", SourceSpan.START);
+
+    boolean isRoot() {
+      return equals(ROOT);
+    }
+
     Place down(String key, SourceSpan name) {
-      return new Place(path.equals("the file") ? key : path + "." + key, name);
+      return new Place(isRoot() ? key : path + "." + key, name);
     }
 
     String key() {
@@ -343,11 +347,14 @@ public final class FormReader {
     Optional<String> instead =
         Optional.ofNullable(form.elsewhere().get(name))
             .or(() -> ForeignWords.key(name, form.names()));
-    problems.add(
+    Problem problem =
         problems
             .at(ProblemCode.UNKNOWN_KEY, SourceSpan.of(key))
-            .saw(Problems.quote(name) + " in " + place.path(), "one of " + join(form.names()))
-            .correct(instead.orElseGet(() -> NearestName.question(name, form.names()))));
+            .saw(Problems.quote(name) + " in " + place.path(), "one of " + join(form.names()));
+    problems.add(
+        instead
+            .map(problem::correct)
+            .orElseGet(() -> problem.guess(NearestName.question(name, form.names()))));
   }
 
   private void duplicate(ScalarNode key, SourceSpan first) {

@@ -1,6 +1,7 @@
 package io.cairn.cluster.grammar;
 
 import io.cairn.cluster.grammar.FormReader.Place;
+import io.cairn.cluster.yaml.Problem;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.SourceSpan;
 import io.cairn.cluster.yaml.Value;
@@ -171,15 +172,15 @@ public final class ScalarReader {
       return word;
     }
     String text = word.get().text();
-    return choice.later().contains(text)
-        ? bad(ProblemCode.NOT_YET, word.get(), place, wanted, "")
-        : bad(
-            code,
-            word.get(),
-            place,
-            wanted,
-            ForeignWords.value(place.key(), text)
-                .orElseGet(() -> NearestName.question(text, choice.words())));
+    if (choice.later().contains(text)) {
+      return bad(ProblemCode.NOT_YET, word.get(), place, wanted, "");
+    }
+    Problem problem = problem(code, word.get(), place, wanted);
+    problems.add(
+        ForeignWords.value(place.key(), text)
+            .map(problem::correct)
+            .orElseGet(() -> problem.guess(NearestName.question(text, words))));
+    return Optional.empty();
   }
 
   /** A whole number in its range; templates often put it in quotes. */
@@ -244,7 +245,7 @@ public final class ScalarReader {
     if (node instanceof ScalarNode && !isEmpty) {
       return kind(node) + " at " + place.path();
     }
-    String path = place.path().equals("the file") ? place.path() : "'" + place.path() + "'";
+    String path = place.isRoot() ? place.path() : "'" + place.path() + "'";
     return path + " is " + (isEmpty ? "empty" : kind(node));
   }
 
@@ -274,11 +275,13 @@ public final class ScalarReader {
 
   private Optional<Word> bad(
       ProblemCode code, Word word, Place place, String wanted, String correction) {
-    problems.add(
-        problems
-            .at(code, word.at())
-            .saw(Problems.quote(word.text()) + " at " + place.path(), wanted)
-            .correct(correction));
+    problems.add(problem(code, word, place, wanted).correct(correction));
     return Optional.empty();
+  }
+
+  private Problem problem(ProblemCode code, Word word, Place place, String wanted) {
+    return problems
+        .at(code, word.at())
+        .saw(Problems.quote(word.text()) + " at " + place.path(), wanted);
   }
 }

@@ -223,7 +223,7 @@ final class AdviceChecks {
                   known.isEmpty()
                       ? "no disks: no layer uses one"
                       : "one of " + Problems.names(known))
-              .correct(NearestName.question(name, known)));
+              .guess(NearestName.question(name, known)));
       return;
     }
     long partitions = partitionsOn(name);

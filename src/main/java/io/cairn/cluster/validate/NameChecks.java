@@ -125,16 +125,19 @@ final class NameChecks {
       return;
     }
     Optional<String> nearest = NearestName.of(word.text(), draft.layerNames());
-    problems.add(
+    Problem problem =
         problems
             .at(ProblemCode.UNRESOLVED, word.at())
             .saw(
                 "'" + word.text() + "'",
-                oneOf("layers", draft.layerNames()) + ", or a path below /dev")
-            .correct(
-                nearest
-                    .map(name -> "did you mean '" + name + "'?")
-                    .orElse("a disk is named by its path, as in /dev/disk/by-id/virtio-store1")));
+                oneOf("layers", draft.layerNames()) + ", or a path below /dev");
+    problems.add(
+        nearest
+            .map(name -> problem.guess("did you mean '" + name + "'?"))
+            .orElseGet(
+                () ->
+                    problem.correct(
+                        "a disk is named by its path, as in /dev/disk/by-id/virtio-store1")));
   }
 
   private void resolve(Value.Word word, String part, Collection<String> known) {
@@ -145,7 +148,7 @@ final class NameChecks {
         problems
             .at(ProblemCode.UNRESOLVED, word.at())
             .saw("'" + word.text() + "'", oneOf(part, known))
-            .correct(NearestName.question(word.text(), known)));
+            .guess(NearestName.question(word.text(), known)));
   }
 
   private static String oneOf(String part, Collection<String> known) {

@@ -70,7 +70,7 @@ final class VolumeChecks {
                   .saw(
                       "'" + word.text() + "'",
                       "one of the group's physical volumes: " + Problems.names(known))
-                  .correct(NearestName.question(word.text(), known)));
+                  .guess(NearestName.question(word.text(), known)));
         }
       }
     }

@@ -18,6 +18,7 @@ import io.cairn.graph.net.IpAddress;
  * @param why why it matters; empty if the title explains it
  * @param correction the fix; a guess is a question, as in {@code did you mean 'over'?}; may be
  *     empty
+ * @param isGuess whether the correction is such a question
  */
 public record Problem(
     ProblemCode code,
@@ -27,7 +28,8 @@ public record Problem(
     String seen,
     String wanted,
     String why,
-    String correction) {
+    String correction,
+    boolean isGuess) {
   public Problem {
     seen = IpAddress.shortenedIn(seen);
     wanted = IpAddress.shortenedIn(wanted);
@@ -41,17 +43,23 @@ public record Problem(
 
   /** This problem with the actual and the expected value. */
   public Problem saw(String seen, String wanted) {
-    return new Problem(code, position, sourceLine, width, seen, wanted, why, correction);
+    return new Problem(code, position, sourceLine, width, seen, wanted, why, correction, isGuess);
   }
 
   /** This problem with the reason why it matters. */
   public Problem because(String why) {
-    return new Problem(code, position, sourceLine, width, seen, wanted, why, correction);
+    return new Problem(code, position, sourceLine, width, seen, wanted, why, correction, isGuess);
   }
 
   /** This problem with a fix. */
   public Problem correct(String correction) {
-    return new Problem(code, position, sourceLine, width, seen, wanted, why, correction);
+    return new Problem(code, position, sourceLine, width, seen, wanted, why, correction, false);
+  }
+
+  /** This problem with a question in place of a fix; an empty one is no guess. */
+  public Problem guess(String question) {
+    return new Problem(
+        code, position, sourceLine, width, seen, wanted, why, question, !question.isEmpty());
   }
 
   /** This problem without its excerpt. */

@@ -30,8 +30,12 @@ final class ProblemText {
     }
     line(text, "Expected: ", problem.wanted());
     line(text, "", problem.why());
-    if (problem.correction().startsWith("did you mean")) {
-      line(text, "", "D" + problem.correction().substring(1));
+    if (problem.isGuess()) {
+      line(
+          text,
+          "",
+          Character.toUpperCase(problem.correction().charAt(0))
+              + problem.correction().substring(1));
     } else {
       line(text, "Fix: ", problem.correction());
     }

@@ -40,7 +40,7 @@ public final class Problems {
 
   /** A problem at that position, not yet added. */
   public Problem at(ProblemCode code, SourceSpan spot) {
-    return new Problem(code, position(spot), line(spot), spot.width(), "", "", "", "");
+    return new Problem(code, position(spot), line(spot), spot.width(), "", "", "", "", false);
   }
 
   public void add(Problem problem) {

@@ -90,7 +90,7 @@ record BackupRules(Context context, Backup backup) {
         states.add(
             new NodeState(
                 node,
-                "backup",
+                NodeState.BACKUP,
                 findings.stream().allMatch(found -> found.severity() == Finding.Severity.NOTE)
                     ? Health.OK
                     : Health.DEGRADED,

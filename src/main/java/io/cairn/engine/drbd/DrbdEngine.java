@@ -46,6 +46,7 @@ import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.Layer;
+import io.cairn.graph.PortPurpose;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
@@ -102,7 +103,7 @@ public final class DrbdEngine
               int port = MinorPortAllocation.in(context).of(resource.name()).port();
               FirewallPorts toNodes =
                   FirewallPorts.toNodes(
-                      "DRBD " + resource.name(),
+                      PortPurpose.DRBD.label() + resource.name(),
                       FirewallPorts.Transport.TCP,
                       port,
                       port,

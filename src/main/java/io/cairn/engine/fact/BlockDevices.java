@@ -105,6 +105,10 @@ public final class BlockDevices {
       mountPoints = List.copyOf(mountPoints);
       parents = List.copyOf(parents);
     }
+
+    boolean isDrbd() {
+      return path.startsWith("/dev/drbd");
+    }
   }
 
   /** The write access of a device. */
@@ -154,7 +158,7 @@ public final class BlockDevices {
 
   /** The DRBD device that the device is, or is backed by at any depth. */
   public Optional<Device> drbdBelow(Device device) {
-    return downFrom(device).stream().filter(it -> it.path().startsWith("/dev/drbd")).findFirst();
+    return downFrom(device).stream().filter(Device::isDrbd).findFirst();
   }
 
   /** The devices directly on that one: partitions, volumes, arrays. */
@@ -178,6 +182,19 @@ public final class BlockDevices {
       return List.of(upper.type() + " " + upper.path());
     }
     return users(upper).stream().map(user -> upper.path() + " " + user).toList();
+  }
+
+  /** Those {@link #users} that are DRBD devices. */
+  public List<String> drbdUsers(Device below) {
+    List<String> users = new ArrayList<>();
+    for (Device upper : over(below)) {
+      if (upper.type().equals("part")) {
+        drbdUsers(upper).forEach(user -> users.add(upper.path() + " " + user));
+      } else if (upper.isDrbd()) {
+        users.addAll(usersBy(upper));
+      }
+    }
+    return users;
   }
 
   /** Where that device itself is mounted, in words. */

@@ -15,6 +15,7 @@ import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Firewall;
 import io.cairn.graph.FirewallPorts;
+import io.cairn.graph.PortPurpose;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import java.util.ArrayList;
@@ -151,7 +152,7 @@ record FirewallPlanner(NodeName node, Context context) {
   }
 
   private static String shown(FirewallPorts opening) {
-    if (!opening.what().equals(FirewallPorts.DECLARED)) {
+    if (opening.purpose() != PortPurpose.DECLARED) {
       return opening.what();
     }
     return opening.ports()

@@ -83,17 +83,16 @@ record InstalledRules(List<FirewallPorts> openings) {
 
   /** By the rule's comment. The omitted layer may be on another node, as for Tang. */
   private static boolean isNeeded(FirewallPorts rule, OmittedLayers omitted, Cluster cluster) {
-    return switch (rule.what()) {
-      case FirewallPorts.DECLARED, "time", "UPS", "WireGuard" -> false;
-      case "Corosync", "corosync-qnetd", "DLM" -> omitted.hasAny(Kind.RESOURCE);
-      case "Tang" -> omitted.hasAny(Kind.LUKS);
-      case "live migration" -> omitted.hasAny(Kind.VM);
-      case String what when what.startsWith("DRBD ") ->
-          omitted.hasResource(what.substring("DRBD ".length()));
-      case String what when what.startsWith("GlusterFS ") ->
-          omitted.hasLayer(what.substring("GlusterFS ".length()));
+    String layer = rule.layer();
+    return switch (rule.purpose()) {
+      case DECLARED, TIME, UPS, WIREGUARD -> false;
+      case COROSYNC, QNETD, DLM -> omitted.hasAny(Kind.RESOURCE);
+      case TANG -> omitted.hasAny(Kind.LUKS);
+      case LIVE_MIGRATION -> omitted.hasAny(Kind.VM);
+      case DRBD -> omitted.hasResource(layer);
+      case GLUSTER -> omitted.hasLayer(layer);
       // the unit of a service does not name its layer, and exports stay with an omitted resource
-      case String layer ->
+      case LAYER ->
           omitted.hasLayer(layer)
               || (omitted.hasAny(Kind.SERVICE, Kind.RESOURCE)
                   && cluster.layers().keySet().stream()

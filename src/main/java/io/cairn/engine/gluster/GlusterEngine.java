@@ -12,6 +12,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
+import io.cairn.graph.PortPurpose;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,7 +112,7 @@ public final class GlusterEngine implements LayerEngine {
                   && !bricks.holding(context).contains(node)) {
                 return Stream.of();
               }
-              String what = "GlusterFS " + volume.volume();
+              String what = PortPurpose.GLUSTER.label() + volume.volume();
               return Stream.of(
                   FirewallPorts.toNodes(
                       what, FirewallPorts.Transport.TCP, 24_007, 24_007, talking, cluster),

@@ -20,6 +20,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
+import io.cairn.graph.PortPurpose;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
@@ -86,7 +87,7 @@ public final class LuksEngine
         ? List.of()
         : List.of(
             FirewallPorts.toNodes(
-                "Tang",
+                PortPurpose.TANG.label(),
                 FirewallPorts.Transport.TCP,
                 TangServer.PORT,
                 TangServer.PORT,

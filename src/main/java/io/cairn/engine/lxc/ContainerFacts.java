@@ -111,4 +111,9 @@ record ContainerFacts(
   boolean isRunning() {
     return state.filter("RUNNING"::equals).isPresent();
   }
+
+  /** Whether its entry in /var/lib/lxc exists, but is not a link. */
+  boolean isNameTaken() {
+    return link.filter("something else"::equals).isPresent();
+  }
 }

@@ -50,9 +50,9 @@ final class LxcRules {
     if (seen.root() == ContainerFacts.Root.ABSENT) {
       missingImage(layer, node, facts).ifPresent(findings::add);
     }
-    seen.link()
-        .filter("something else"::equals)
-        .ifPresent(_ -> findings.add(otherContainer(layer, node, place)));
+    if (seen.isNameTaken()) {
+      findings.add(otherContainer(layer, node, place));
+    }
     if (seen.root() != ContainerFacts.Root.UNKNOWN) {
       otherIds(layer, node, context, facts).ifPresent(findings::add);
       facts

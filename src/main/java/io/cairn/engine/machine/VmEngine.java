@@ -20,6 +20,7 @@ import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.Layer;
+import io.cairn.graph.PortPurpose;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
 import java.util.ArrayList;
@@ -123,7 +124,12 @@ public final class VmEngine
         ? List.of()
         : List.of(
             FirewallPorts.toNodes(
-                "live migration", FirewallPorts.Transport.TCP, port, port, peers, cluster));
+                PortPurpose.LIVE_MIGRATION.label(),
+                FirewallPorts.Transport.TCP,
+                port,
+                port,
+                peers,
+                cluster));
   }
 
   @Override

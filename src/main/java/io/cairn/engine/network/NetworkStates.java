@@ -29,7 +29,7 @@ final class NetworkStates {
       states.add(
           new NodeState(
               verdict.node(),
-              "network " + wanted.network(),
+              NodeState.aspectOf(wanted.network()),
               health(decider),
               decider.fits()
                   ? wanted.shown()

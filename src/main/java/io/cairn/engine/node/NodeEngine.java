@@ -14,6 +14,7 @@ import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.Layer;
+import io.cairn.graph.PortPurpose;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +72,12 @@ public final class NodeEngine implements Alerting, FailbackCheck.Source {
     Cluster cluster = context.cluster();
     return List.of(
         FirewallPorts.toNodes(
-            "time", FirewallPorts.Transport.UDP, 123, 123, cluster.nodes().keySet(), cluster));
+            PortPurpose.TIME.label(),
+            FirewallPorts.Transport.UDP,
+            123,
+            123,
+            cluster.nodes().keySet(),
+            cluster));
   }
 
   @Override

@@ -152,4 +152,9 @@ final class NodeProbes {
       chronyc -n -c -m tracking sources 2> /dev/null
       exit 0"""
           .formatted(String.join(" ", TimeFacts.UNITS));
+
+  /** Whether the output of {@link #CANDIDATES} says that apt has no package lists. */
+  static boolean hasNoLists(String candidates) {
+    return candidates.lines().anyMatch("no lists"::equals);
+  }
 }

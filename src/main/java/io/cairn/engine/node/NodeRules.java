@@ -122,10 +122,11 @@ final class NodeRules {
 
   private static List<Finding> notInstallable(
       NodeName node, NodeFacts facts, SequencedSet<String> missing) {
-    String policy = facts.reply(NodeProbes.CANDIDATES).map(Reply::out).orElse("no lists");
-    if (missing.isEmpty() || policy.lines().anyMatch("no lists"::equals)) {
+    Optional<String> candidates = facts.reply(NodeProbes.CANDIDATES).map(Reply::out);
+    if (missing.isEmpty() || candidates.map(NodeProbes::hasNoLists).orElse(true)) {
       return List.of();
     }
+    String policy = candidates.orElseThrow();
     List<String> without =
         missing.stream().filter(name -> !AptPolicy.hasCandidate(policy, name)).toList();
     return without.isEmpty()

@@ -122,7 +122,7 @@ final class PackagePlanner {
     return facts
         .reply(NodeProbes.CANDIDATES)
         .map(Reply::out)
-        .filter(out -> out.lines().anyMatch("no lists"::equals))
+        .filter(NodeProbes::hasNoLists)
         .isPresent();
   }
 

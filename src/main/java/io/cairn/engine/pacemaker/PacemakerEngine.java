@@ -11,6 +11,7 @@ import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.Layer;
+import io.cairn.graph.PortPurpose;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +76,7 @@ public final class PacemakerEngine implements NodeLifecycle, Measured {
     if (served.isPresent()) {
       return List.of(
           FirewallPorts.toNodes(
-              "corosync-qnetd",
+              PortPurpose.QNETD.label(),
               FirewallPorts.Transport.TCP,
               Qdevice.PORT,
               Qdevice.PORT,
@@ -89,7 +90,7 @@ public final class PacemakerEngine implements NodeLifecycle, Measured {
               List<FirewallPorts> openings = new ArrayList<>();
               openings.add(
                   FirewallPorts.toNodes(
-                      "Corosync",
+                      PortPurpose.COROSYNC.label(),
                       FirewallPorts.Transport.UDP,
                       FIRST_PORT,
                       FIRST_PORT + members.links() - 1,
@@ -98,7 +99,7 @@ public final class PacemakerEngine implements NodeLifecycle, Measured {
               if (members.resources().stream().anyMatch(Layer.Drbd::isShared)) {
                 openings.add(
                     FirewallPorts.toNodes(
-                        "DLM",
+                        PortPurpose.DLM.label(),
                         FirewallPorts.Transport.TCP,
                         LOCKS_PORT,
                         LOCKS_PORT,

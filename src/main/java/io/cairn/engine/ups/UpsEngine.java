@@ -10,6 +10,7 @@ import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
+import io.cairn.graph.PortPurpose;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +57,7 @@ public final class UpsEngine implements Engine {
         .map(
             _ ->
                 FirewallPorts.toNodes(
-                    "UPS",
+                    PortPurpose.UPS.label(),
                     FirewallPorts.Transport.TCP,
                     NutConfig.PORT,
                     NutConfig.PORT,

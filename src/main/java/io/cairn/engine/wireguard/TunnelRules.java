@@ -60,7 +60,7 @@ record TunnelRules(TunnelConfig config, Context context) {
 
   private NodeState described(Health health, String detail, List<Finding> findings) {
     return new NodeState(
-        config.node(), "network " + config.network().name(), health, detail, findings);
+        config.node(), NodeState.aspectOf(config.network().name()), health, detail, findings);
   }
 
   private Finding down(String why) {

@@ -9,6 +9,7 @@ import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
+import io.cairn.graph.PortPurpose;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.InterfaceName;
 import java.util.List;
@@ -60,7 +61,10 @@ public final class WireGuardEngine implements Engine {
   @Override
   public List<FirewallPorts> ports(NodeName node, Context context) {
     return TunnelConfig.on(node, context.cluster()).stream()
-        .map(config -> FirewallPorts.toAll("WireGuard", FirewallPorts.Transport.UDP, config.port()))
+        .map(
+            config ->
+                FirewallPorts.toAll(
+                    PortPurpose.WIREGUARD.label(), FirewallPorts.Transport.UDP, config.port()))
         .toList();
   }
 

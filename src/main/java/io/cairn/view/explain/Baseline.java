@@ -8,6 +8,7 @@ import io.cairn.engine.Engines;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.Measured;
+import io.cairn.engine.NodeState;
 import io.cairn.engine.UnansweredProbes;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
@@ -115,7 +116,7 @@ final class Baseline {
   boolean isHealthy(Fault.Link link) {
     Set<String> aspects =
         link.networks().stream()
-            .map(network -> "network " + network.name())
+            .map(network -> NodeState.aspectOf(network.name()))
             .collect(Collectors.toSet());
     return answers(link.node())
         && live.stream()
