@@ -10,6 +10,7 @@ import io.cairn.engine.step.HandOverCondition;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.engine.step.StepRole;
 import io.cairn.engine.step.Subject;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Layer;
@@ -73,13 +74,13 @@ record HandOverPlanner(Context context) {
 
   /** These can fail or take hours, and the foreign failover keeps working meanwhile. */
   private boolean isPreliminary(Step step) {
-    return step.id().startsWith("packages/install@")
+    return step.role() == StepRole.INSTALLS_PACKAGES
         // that step disables the SBD which the package has enabled
         || (step.provides().contains(FencePeer.isThere(step.node()))
             && context.cluster().node(step.node()).fencing().watchdog())
         // after an interruption they would delay the start of the services
         || (!ForeignNode.hasBegun(context)
-            && (testsFencing(step) || step.id().contains("/bitmap@")));
+            && (testsFencing(step) || step.role() == StepRole.ADDS_BITMAP));
   }
 
   private static boolean testsFencing(Step step) {
@@ -103,8 +104,8 @@ record HandOverPlanner(Context context) {
 
   /** A release does not undo these. */
   private static boolean isBeyondRelease(Step step) {
-    return step.subject() instanceof Subject.OfNode(var aspect)
-        && Set.of("notify", "ups").contains(aspect);
+    return step.subject().equals(Subject.OfNode.NOTIFY)
+        || step.subject().equals(Subject.OfNode.UPS);
   }
 
   private Step ordered(Step step) {

@@ -9,6 +9,7 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.HandOverCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.engine.step.StepRole;
 import io.cairn.graph.name.NodeName;
 import io.cairn.proposal.foreign.CibPrimitive;
 import io.cairn.shell.Script;
@@ -86,7 +87,8 @@ record NfsHandOver(DeclaredNfs declared, ForeignNode node, CibPrimitive server) 
         steps.stream().filter(step -> !Collections.disjoint(step.provides(), served)).toList();
     Optional<Step> configure =
         steps.stream().filter(step -> step.provides().contains(configured)).findFirst();
-    if (configure.isEmpty() || starts.stream().noneMatch(step -> step.id().contains("/start@"))) {
+    if (configure.isEmpty()
+        || starts.stream().noneMatch(step -> step.role() == StepRole.STARTS_EXPORT)) {
       return steps;
     }
     Step stop =

@@ -15,6 +15,7 @@ import io.cairn.engine.step.HandOverCondition;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.engine.step.StepRole;
 import io.cairn.graph.Cluster;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
@@ -90,7 +91,7 @@ public record ReleasePlanner(Context context) {
   }
 
   static boolean isOwn(Step step) {
-    return step.id().startsWith("release/forget@");
+    return step.role() == StepRole.ENDS_RELEASE;
   }
 
   public List<Step> steps() {
@@ -232,6 +233,7 @@ public record ReleasePlanner(Context context) {
 
   private static Step.Builder forget(ForeignNode node) {
     return Step.node("release", "forget", node.name())
+        .role(StepRole.ENDS_RELEASE)
         .says("Remove Cairn's markers and secrets", "the cluster is released")
         .runs(
             Command.script(

@@ -41,7 +41,7 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
   private static final Condition SWITCHED = HandOverCondition.LAYERS_CONVERTED.reached();
 
   static boolean isOwn(Step step) {
-    return step.id().startsWith("protect/")
+    return step.subject().equals(Subject.OfNode.PROTECT)
         || step.provides().contains(PREPARED)
         || step.needs().contains(SWITCHED);
   }
@@ -90,7 +90,7 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
   }
 
   private Step.Builder step(String verb) {
-    return Step.node("protect", verb, stack.source()).mark(PlanSymbol.CHANGE);
+    return Step.node(Subject.OfNode.PROTECT, verb, stack.source()).mark(PlanSymbol.CHANGE);
   }
 
   private Guard isNotSwitched() {

@@ -13,6 +13,7 @@ import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.engine.step.Subject;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.name.DevicePath;
@@ -114,7 +115,7 @@ public record ProtectionUndo(Context context) {
 
   private Step.Builder onSource(String verb) {
     Step.Builder step =
-        Step.node("protect", verb, stack().source())
+        Step.node(Subject.OfNode.PROTECT, verb, stack().source())
             .mark(PlanSymbol.CHANGE)
             .guard(stack().holdsRecordedData());
     if (!isPending()) {
@@ -128,7 +129,7 @@ public record ProtectionUndo(Context context) {
   }
 
   private Step.Builder retirePeer() {
-    return Step.node("protect", "retire", stack().peer())
+    return Step.node(Subject.OfNode.PROTECT, "retire", stack().peer())
         .mark(PlanSymbol.DESTROY)
         .says("Remove " + stack().name() + " and its units", "the volume and the packages stay")
         .guard(guards().isNotPrimary())

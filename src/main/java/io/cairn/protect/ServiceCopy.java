@@ -6,6 +6,7 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.engine.step.Subject;
 import io.cairn.graph.Layer;
 import io.cairn.shell.Shell;
 import java.util.List;
@@ -24,7 +25,7 @@ record ServiceCopy(ProtectedStack stack) {
   }
 
   private Step.Builder accounts() {
-    return Step.node("protect", "compare", stack.peer())
+    return Step.node(Subject.OfNode.PROTECT, "compare", stack.peer())
         .says(
             "Check that user IDs and locales are those of " + stack.source(),
             "the services need them after a failover")

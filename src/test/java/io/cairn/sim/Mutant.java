@@ -32,6 +32,7 @@ final class Mutant {
     return new Step(
         step.id(),
         step.subject(),
+        step.role(),
         step.node(),
         step.mark(),
         // a destructive step without guards cannot even be made

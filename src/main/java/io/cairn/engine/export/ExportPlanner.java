@@ -10,6 +10,7 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.engine.step.StepRole;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
@@ -143,6 +144,7 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
 
   Step start(Layer.Export export) {
     return serving(export.name(), "start", "start")
+        .role(StepRole.STARTS_EXPORT)
         .says("Export " + server.protocol().location(export), server.words() + " does not run")
         .provides(Condition.active(export.name(), node))
         .build();

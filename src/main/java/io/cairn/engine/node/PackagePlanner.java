@@ -11,6 +11,7 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.engine.step.StepRole;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;
@@ -65,6 +66,7 @@ final class PackagePlanner {
             .toList();
     Step.Builder step =
         Step.node("packages", "install", node)
+            .role(StepRole.INSTALLS_PACKAGES)
             .effect(removed.isEmpty() ? Effect.SAFE : Effect.DISRUPTIVE)
             .says(
                 "Install "

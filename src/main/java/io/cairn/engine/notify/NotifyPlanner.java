@@ -9,6 +9,7 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.engine.step.Subject;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.name.NodeName;
@@ -42,7 +43,7 @@ record NotifyPlanner(NodeName node, NodeFacts facts, Context context) {
         changed.isEmpty() ? NotifyFacts.of(facts).watcherFault() : Optional.of(why(changed));
     return why.map(
         reason ->
-            Step.node("notify", "install", node)
+            Step.node(Subject.OfNode.NOTIFY, "install", node)
                 .mark(isNew() ? PlanSymbol.CREATE : PlanSymbol.CHANGE)
                 .says(intent(receivers), reason)
                 .runs(stopPrevious(receivers))
@@ -108,7 +109,7 @@ record NotifyPlanner(NodeName node, NodeFacts facts, Context context) {
   }
 
   private Step remove() {
-    return Step.node("notify", "remove", node)
+    return Step.node(Subject.OfNode.NOTIFY, "remove", node)
         .mark(PlanSymbol.CHANGE)
         .says(
             "Remove the alerts, with their history and undelivered messages",

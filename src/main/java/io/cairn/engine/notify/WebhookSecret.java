@@ -3,6 +3,7 @@ package io.cairn.engine.notify;
 import io.cairn.engine.Context;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Step;
+import io.cairn.engine.step.Subject;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Notify;
 import io.cairn.shell.Script;
@@ -72,7 +73,7 @@ public final class WebhookSecret {
   }
 
   private static Step copy(NodeName source, NodeName node) {
-    return Step.node("notify", "carry-webhook", node)
+    return Step.node(Subject.OfNode.NOTIFY, "carry-webhook", node)
         .says("Copy the webhook URL from " + source, "the node has none, or an older one")
         .carries(source, Command.exec("cat", PATH), Command.script(STORE))
         .build();

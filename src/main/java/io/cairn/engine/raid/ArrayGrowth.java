@@ -8,6 +8,7 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.engine.step.StepRole;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -150,6 +151,7 @@ record ArrayGrowth(RaidView view, Context context) {
             "Wait for the resync of " + view.layer().name() + ", then add a write-intent bitmap",
             "the array has no bitmap, as during a grow; without one, the resync after a crash"
                 + " takes hours instead of seconds")
+        .role(StepRole.ADDS_BITMAP)
         .runs(awaitEqual(view), change("--bitmap=internal"))
         .check(isEqual())
         .provides(Condition.grown(view.layer().name(), view.node()))

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * One step of a plan on one node: shown, rehearsed, written down and run from the same value.
  *
- * @param id {@code subject/verb@node}, unique in a plan
+ * @param id {@code subject/verb@node}, unique in a plan; never parsed
  * @param intent one sentence: what it does
  * @param why the observation that requires the step
  * @param diff the changes to the user's files, as lines to show: a heading begins with a slash
@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 public record Step(
     String id,
     Subject subject,
+    StepRole role,
     NodeName node,
     PlanSymbol mark,
     Effect effect,
@@ -67,7 +68,8 @@ public record Step(
   public Step guardedBy(Guard guard) {
     List<Guard> all = Stream.concat(guards.stream(), Stream.of(guard)).toList();
     return new Step(
-        id, subject, node, mark, effect, intent, why, diff, all, action, checks, needs, provides);
+        id, subject, role, node, mark, effect, intent, why, diff, all, action, checks, needs,
+        provides);
   }
 
   /** The same step with further conditions. */
@@ -75,6 +77,7 @@ public record Step(
     return new Step(
         id,
         subject,
+        role,
         node,
         mark,
         effect,
@@ -91,7 +94,8 @@ public record Step(
   /** The same step with an empty {@code why}. */
   public Step withoutReason() {
     return new Step(
-        id, subject, node, mark, effect, intent, "", diff, guards, action, checks, needs, provides);
+        id, subject, role, node, mark, effect, intent, "", diff, guards, action, checks, needs,
+        provides);
   }
 
   private static Set<Condition> union(Set<Condition> one, Set<Condition> other) {
@@ -107,7 +111,12 @@ public record Step(
 
   /** Starts a step about the node itself. */
   public static Builder node(String aspect, String verb, NodeName node) {
-    return new Builder(new Subject.OfNode(aspect), verb, node);
+    return node(new Subject.OfNode(aspect), verb, node);
+  }
+
+  /** Starts a step about an aspect of the node that other code refers to. */
+  public static Builder node(Subject.OfNode aspect, String verb, NodeName node) {
+    return new Builder(aspect, verb, node);
   }
 
   /** A builder of steps; ends with {@link #build}. By default the step is a safe creation. */
@@ -115,6 +124,7 @@ public record Step(
     private final Subject subject;
     private final String verb;
     private final NodeName node;
+    private StepRole role = StepRole.ORDINARY;
     private PlanSymbol mark = PlanSymbol.CREATE;
     private Effect effect = Effect.SAFE;
     private String intent = "";
@@ -145,6 +155,12 @@ public record Step(
     /** Sets the changes to the user's files. */
     public Builder diff(List<String> lines) {
       this.diff = lines;
+      return this;
+    }
+
+    /** Sets the role by which other planners recognize the step. */
+    public Builder role(StepRole role) {
+      this.role = role;
       return this;
     }
 
@@ -224,6 +240,7 @@ public record Step(
       return new Step(
           subject.word() + "/" + verb + "@" + node,
           subject,
+          role,
           node,
           mark,
           effect,

@@ -8,7 +8,11 @@ public sealed interface Subject {
   record OfLayer(LayerName layer) implements Subject {}
 
   /** A setting of the node itself, as in {@code packages}. */
-  record OfNode(String aspect) implements Subject {}
+  record OfNode(String aspect) implements Subject {
+    public static final OfNode NOTIFY = new OfNode("notify");
+    public static final OfNode PROTECT = new OfNode("protect");
+    public static final OfNode UPS = new OfNode("ups");
+  }
 
   /** The subject's name in a plan. */
   default String word() {

@@ -8,6 +8,7 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.engine.step.Subject;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
@@ -43,7 +44,7 @@ record UpsPlanner(NutConfig config, NodeFacts facts) {
     NodeName node = config.node();
     NodeName server = config.ups().node();
     Step.Builder step =
-        Step.node("ups", "install", node)
+        Step.node(Subject.OfNode.UPS, "install", node)
             .mark(UpsMarker.isOn(facts) ? PlanSymbol.CHANGE : PlanSymbol.CREATE)
             .says(
                 "Shut down when the battery of the UPS is low",
@@ -85,7 +86,7 @@ record UpsPlanner(NutConfig config, NodeFacts facts) {
   }
 
   static Step remove(NodeName node) {
-    return Step.node("ups", "remove", node)
+    return Step.node(Subject.OfNode.UPS, "remove", node)
         .mark(PlanSymbol.CHANGE)
         .says("Stop watching the UPS", "the cluster file has no 'ups' for this node")
         .guard(NOT_FOREIGN)

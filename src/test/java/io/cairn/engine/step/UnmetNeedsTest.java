@@ -79,6 +79,7 @@ class UnmetNeedsTest {
     return new Step(
         step.id(),
         step.subject(),
+        step.role(),
         step.node(),
         step.mark(),
         step.effect(),
