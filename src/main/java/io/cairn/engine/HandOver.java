@@ -20,7 +20,10 @@ public interface HandOver extends Engine {
     return seen.adopting();
   }
 
-  /** Whether the pending hand-over checks and converts that layer itself on that node. */
+  /**
+   * Whether the pending hand-over checks and converts that layer itself on that node. The layer's
+   * engine then plans no step that touches its data there.
+   */
   default boolean converts(Layer layer, NodeName node, Context context) {
     return false;
   }

@@ -2,6 +2,7 @@ package io.cairn.handover;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.filesystem.AdoptedFileSystem;
+import io.cairn.engine.lvm.plan.LvmTags;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;

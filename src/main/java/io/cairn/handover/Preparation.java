@@ -4,6 +4,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.FencePeer;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.filesystem.AdoptedFileSystem;
+import io.cairn.engine.lvm.plan.LvmTags;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
@@ -54,7 +55,7 @@ record Preparation(Context context, ForeignNode node) {
             .map(this::label)
             .ifPresent(changes::add);
       } else if (layer instanceof Layer.VolumeGroup group && isActive(layer)) {
-        tag(group).ifPresent(changes::add);
+        new LvmTags(group, node.name(), context).step().ifPresent(changes::add);
       } else if (layer instanceof Layer.Service service && isActive(layer) && hasItsData(service)) {
         agent(service).map(agent -> restart(service, agent)).ifPresent(changes::add);
         container(service).map(container -> restart(service, container)).ifPresent(changes::add);
@@ -177,31 +178,8 @@ record Preparation(Context context, ForeignNode node) {
   }
 
   private Step.Builder label(AdoptedFileSystem adopted) {
-    Layer.FileSystem layer = adopted.layer();
-    return Step.layer(layer.name(), "label", node.name())
-        .says(
-            "Label the file system at " + layer.mount() + " as " + adopted.label(),
-            "Cairn recognizes a file system by its label")
-        .guard(Guard.isMounted(layer.mount(), adopted.device()))
-        .runs(Command.script(KeptConfiguration.mountPoint(layer, "+i")))
-        .runs(adopted.relabel(adopted.label()));
-  }
-
-  private Optional<Step.Builder> tag(Layer.VolumeGroup group) {
-    List<Command> commands = new LvmTags(group, node.name(), context).commands();
-    Step.Builder step =
-        Step.layer(group.name(), "tag", node.name())
-            .says(
-                "Tag the declared volumes of " + group.name(),
-                "Cairn changes only volumes with the cluster's tag")
-            .runs(commands);
-    // on a secondary, LVM could find the group on DRBD's backing disk
-    context
-        .cluster()
-        .mobility(group)
-        .resource()
-        .ifPresent(resource -> step.guard(Guard.isPrimary(resource.name())));
-    return commands.isEmpty() ? Optional.empty() : Optional.of(step);
+    return adopted.labelStep(
+        node.name(), Command.script(KeptConfiguration.mountPoint(adopted.layer(), "+i")));
   }
 
   /** The resource that may have started the service without systemd. */

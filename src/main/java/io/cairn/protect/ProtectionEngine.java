@@ -59,6 +59,7 @@ public final class ProtectionEngine implements HandOver {
     ProtectedStack stack = stack(context);
     return node.equals(stack.source())
         && (List.<Layer>of(stack.resource(), stack.fileSystem()).contains(layer)
+            || stack.services().stream().anyMatch(layer::equals)
             || stack.appended().filter(it -> it.volume().equals(layer)).isPresent());
   }
 

@@ -4,13 +4,14 @@ import io.cairn.engine.Context;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.command.DrbdGuards;
 import io.cairn.engine.drbd.command.DrbdWaits;
-import io.cairn.engine.drbd.command.ExternalMetadata;
+import io.cairn.engine.drbd.plan.InPlaceReplica;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.Metadata;
-import io.cairn.engine.drbd.state.MetadataPairing;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.filesystem.DeclaredMount;
+import io.cairn.engine.lvm.plan.AdoptedVolume;
+import io.cairn.engine.service.InstalledService;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
@@ -22,7 +23,6 @@ import io.cairn.engine.step.Step;
 import io.cairn.engine.step.Subject;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
-import io.cairn.graph.Layer;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -33,12 +33,13 @@ import java.util.stream.Stream;
 
 /**
  * The steps of a protection. The engines build the peer as usual while the services run. On the
- * source, one step takes the place of theirs, so that the stop waits for no other node.
+ * source, one step includes several of theirs, so that the stop waits for no other node.
  */
 record ProtectionPlanner(ProtectedStack stack, Context context) {
   private static final Condition RECORDED = HandOverCondition.FOREIGN_CONFIGURATION_KEPT.reached();
   private static final Condition PREPARED = HandOverCondition.PREPARED.reached();
   private static final Condition SWITCHED = HandOverCondition.LAYERS_CONVERTED.reached();
+  private static final Command ZERO_SUPERBLOCK = Command.script("zero_superblock");
 
   static boolean isOwn(Step step) {
     return step.subject().equals(Subject.OfNode.PROTECT)
@@ -48,8 +49,7 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
 
   List<Step> around(List<Step> others) {
     List<Step> steps = new ArrayList<>(List.of(begin()));
-    Stream.concat(
-            others.stream().filter(this::isPreparation), new ServiceCopy(stack).steps().stream())
+    Stream.concat(others.stream(), new ServiceCopy(stack).steps().stream())
         .forEach(
             step ->
                 steps.add(
@@ -59,7 +59,7 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
     Optional<Step> extend = stack.appended().map(this::extend);
     extend.ifPresent(steps::add);
     steps.add(
-        switchOver(others)
+        switchOver()
             .needs(PREPARED)
             .needs(extend.map(Step::provides).orElse(Set.of(RECORDED)))
             .build());
@@ -68,25 +68,6 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
         .forEach(step -> steps.add(step.withoutReason().also(Set.of(SWITCHED), Set.of())));
     steps.add(finish());
     return steps;
-  }
-
-  /** Never the engine's initial sync or its promotion, nor a step on the source's data. */
-  private boolean isPreparation(Step step) {
-    if (!(step.subject() instanceof Subject.OfLayer(var layer))) {
-      return true;
-    }
-    boolean isOnPeer = step.node().equals(stack.peer());
-    if (!layer.equals(stack.name())) {
-      return isOnPeer || stack.appended().filter(it -> it.group().equals(layer)).isPresent();
-    }
-    return provides(step, LayerCondition.SHARED_SECRET)
-        || provides(step, LayerCondition.CONFIGURED)
-        || (isOnPeer
-            && (provides(step, LayerCondition.METADATA) || provides(step, LayerCondition.UP)));
-  }
-
-  private boolean provides(Step step, LayerCondition kind) {
-    return step.provides().contains(kind.of(stack.name(), step.node()));
   }
 
   private Step.Builder step(String verb) {
@@ -127,6 +108,9 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
   }
 
   private Step extend(MetadataPlace.Appended place) {
+    Step growth =
+        new AdoptedVolume(place.volume(), stack.source(), context)
+            .extend(place.size(), ZERO_SUPERBLOCK);
     return step("extend")
         .says(
             "Extend %s to %s, and give it the cluster's tag"
@@ -134,20 +118,9 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
             "DRBD's metadata goes behind the file system")
         .guard(isNotSwitched())
         .guard(stack.holdsRecordedData())
-        .runs(
-            stack.functions(),
-            Command.script(
-                """
-            export LVM_SUPPRESS_FD_WARNINGS=1
-            lvchange --addtag %1$s -- "$disk"
-            # an interrupted lvextend may have changed only the metadata
-            lvchange --refresh -- "$disk"
-            if [ "$(blockdev --getsize64 "$disk")" -lt %2$d ]; then
-              lvextend --size %2$db -- "$disk"
-              [ "$(blockdev --getsize64 "$disk")" = %2$d ]
-              zero_superblock
-            fi"""
-                    .formatted(Shell.quote(stack.tag()), place.size().bytes())))
+        .includes(growth)
+        .runs(stack.functions())
+        .runs(growth.commands())
         .check(hasFullSize())
         .needs(RECORDED, PREPARED)
         .provides(Condition.grown(place.volume().name(), stack.source()))
@@ -169,32 +142,18 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
         .orElseGet(() -> facts().blocks().at(stack.disk()).orElseThrow().size());
   }
 
-  private String createMetadata() {
+  private Step createMetadata(InPlaceReplica replica) {
     return switch (stack.place()) {
-      case MetadataPlace.Appended _ ->
-          "zero_superblock\n" + DrbdCommands.appendMetadata(stack.name()).toShell();
-      case MetadataPlace.Separate(var metadata) -> metadata.create().toShell();
+      case MetadataPlace.Appended _ -> replica.appendMetadata(ZERO_SUPERBLOCK);
+      case MetadataPlace.Separate(var metadata) -> replica.createMetadata(metadata);
     };
   }
 
-  /** An interrupted switch may have left its metadata, and the resource attached. */
-  private List<Guard> mayOverwrite(ExternalMetadata metadata) {
-    boolean isUp =
-        stack.view(context).on(stack.source()).flatMap(ResourceView.OnNode::minor).isPresent();
-    List<Guard> guards =
-        new ArrayList<>(isUp ? List.of(metadata.isConfigured()) : metadata.isFree(facts()));
-    guards.add(
-        metadata.is(
-            MetadataPairing.BLANK,
-            MetadataPairing.ORPHANED,
-            MetadataPairing.BYPASSED,
-            MetadataPairing.PAIRED));
-    guards.add(metadata.covers(stack.disk()));
-    return guards;
-  }
-
-  private Step.Builder switchOver(List<Step> others) {
-    ResourceView view = stack.view(context);
+  private Step.Builder switchOver() {
+    InPlaceReplica replica = new InPlaceReplica(stack.view(context), stack.source(), context);
+    Step metadata = createMetadata(replica);
+    Step promote = replica.promote();
+    List<Step> registrations = registrations();
     DeclaredMount mount = DeclaredMount.of(stack.fileSystem(), stack.source(), context);
     List<Command> takeDown = new ArrayList<>(DrbdCommands.takeDown(stack.name()));
     takeDown.add(DrbdCommands.unmark(stack.name()));
@@ -203,22 +162,20 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
             .withShell("takeDown", ProtectedStack.shell(takeDown))
             .with("usable", Metadata.left(stack.resource(), fullSize()).bytes())
             .with("label", mount.label())
-            .with("minor", view.slot().minor())
-            .withShell("createMetadata", createMetadata())
-            .withShell("isJustCreated", view.guards().isJustCreated().test().toShell())
-            .withShell("isAlone", view.guards().isAlone().test().toShell())
-            .withShell("markAlone", DrbdCommands.markAlone(stack.name()).toShell())
-            .withShell("writeUnits", "(\n" + ProtectedStack.shell(units(mount, others)) + "\n)")
+            .withShell("createMetadata", ProtectedStack.shell(metadata.commands()))
+            .withShell("promote", ProtectedStack.shell(promote.commands()))
+            .withShell(
+                "writeUnits", "(\n" + ProtectedStack.shell(units(mount, registrations)) + "\n)")
             .withShell(
                 "units",
                 Shell.join(List.of(Units.mount(stack.mount()), Units.target(stack.name()))))
             .text();
-    Step.Builder step = step("switch");
-    String overwritten = "";
-    if (stack.place() instanceof MetadataPlace.Separate(var metadata)) {
-      mayOverwrite(metadata).forEach(step::guard);
-      overwritten = metadata.device() + " gets the metadata, ";
-    }
+    Step.Builder step = step("switch").includes(metadata);
+    registrations.forEach(step::includes);
+    String overwritten =
+        stack.place() instanceof MetadataPlace.Separate(var external)
+            ? external.device() + " gets the metadata, "
+            : "";
     return step.says(
             "Stop the services, mount %s through DRBD, and start them again"
                 .formatted(stack.mount()),
@@ -231,10 +188,8 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
         .guard(isNotSwitched())
         .guard(stack.holdsRecordedData())
         .guard(hasFullSize())
-        .guard(view.guards().isReadAsMeant())
-        .guard(view.guards().isBackedBy(stack.disk()))
+        .includes(promote)
         .runs(stack.functions(), Command.script(script))
-        .check(view.guards().isUpToDateHere())
         .check(Guard.isMounted(stack.mount(), context.device(stack.resource(), stack.source())))
         .provides(
             SWITCHED,
@@ -243,14 +198,17 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
             LayerCondition.UP.of(stack.name(), stack.source()));
   }
 
+  private List<Step> registrations() {
+    return stack.services().stream()
+        .map(service -> new InstalledService(service, stack.cluster()))
+        .flatMap(service -> service.register(stack.source(), context).stream())
+        .toList();
+  }
+
   /** The mount unit and the services' drop-ins, with a single reload. */
-  private List<Command> units(DeclaredMount mount, List<Step> others) {
+  private static List<Command> units(DeclaredMount mount, List<Step> registrations) {
     List<Command> commands = new ArrayList<>(List.of(Command.put(mount.unit())));
-    for (Layer.Service service : stack.services()) {
-      others.stream()
-          .filter(step -> step.provides().contains(Condition.ready(service.name(), stack.source())))
-          .forEach(step -> commands.addAll(step.commands()));
-    }
+    registrations.forEach(step -> commands.addAll(step.commands()));
     commands.removeIf(UnitCommands.RELOAD::equals);
     commands.add(UnitCommands.RELOAD);
     return commands;

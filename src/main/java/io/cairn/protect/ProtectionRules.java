@@ -10,6 +10,7 @@ import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.Step;
+import io.cairn.engine.step.Subject;
 import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
 import io.cairn.graph.unit.Size;
@@ -121,21 +122,40 @@ record ProtectionRules(ProtectedStack stack, Context context) {
     return causes;
   }
 
-  /** The services stay as they are on the source, and must not be in use on the peer. */
+  /** The layers stay as they are on the source, and the services must not be in use on the peer. */
   List<Finding> objections(List<Step> steps) {
-    return stack.services().stream()
-        .flatMap(
-            service ->
-                steps.stream()
-                    .filter(
-                        step ->
-                            step.provides()
-                                    .contains(
-                                        LayerCondition.INSTALLED.of(service.name(), stack.source()))
-                                || step.provides()
-                                    .contains(Condition.stopped(service.name(), stack.peer()))))
+    return steps.stream()
+        .filter(step -> !isPreparation(step) || stopsServiceOnPeer(step))
         .map(step -> refusal("the file asks for this on " + step.node() + ": " + step.intent()))
         .toList();
+  }
+
+  private boolean stopsServiceOnPeer(Step step) {
+    return stack.services().stream()
+        .anyMatch(
+            service -> step.provides().contains(Condition.stopped(service.name(), stack.peer())));
+  }
+
+  /**
+   * Whether the step is harmless before the switch: no sync, promotion or change of the source's
+   * data.
+   */
+  private boolean isPreparation(Step step) {
+    if (!(step.subject() instanceof Subject.OfLayer(var layer))) {
+      return true;
+    }
+    boolean isOnPeer = step.node().equals(stack.peer());
+    if (!layer.equals(stack.name())) {
+      return isOnPeer || stack.appended().filter(it -> it.group().equals(layer)).isPresent();
+    }
+    return provides(step, LayerCondition.SHARED_SECRET)
+        || provides(step, LayerCondition.CONFIGURED)
+        || (isOnPeer
+            && (provides(step, LayerCondition.METADATA) || provides(step, LayerCondition.UP)));
+  }
+
+  private boolean provides(Step step, LayerCondition kind) {
+    return step.provides().contains(kind.of(stack.name(), step.node()));
   }
 
   private Finding refusal(String cause) {

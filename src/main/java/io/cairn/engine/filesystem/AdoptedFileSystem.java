@@ -2,6 +2,8 @@ package io.cairn.engine.filesystem;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.step.Command;
+import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
@@ -49,6 +51,20 @@ public record AdoptedFileSystem(Layer.FileSystem layer, DevicePath device, Strin
 
   public String label() {
     return Label.of(layer);
+  }
+
+  /**
+   * The step that sets the layer's label, after that command: once labeled, it is not planned
+   * again.
+   */
+  public Step.Builder labelStep(NodeName node, Command lockMountPoint) {
+    return Step.layer(layer.name(), "label", node)
+        .says(
+            "Label the file system at " + layer.mount() + " as " + label(),
+            "Cairn recognizes a file system by its label")
+        .guard(Guard.isMounted(layer.mount(), device))
+        .runs(lockMountPoint)
+        .runs(relabel(label()));
   }
 
   /** Sets a label while the file system is mounted (e2label(8), xfs_io(8), btrfs-filesystem(8)). */

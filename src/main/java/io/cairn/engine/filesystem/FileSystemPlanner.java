@@ -68,6 +68,9 @@ final class FileSystemPlanner {
   }
 
   List<Step> steps() {
+    if (context.isConverted(layer, node)) {
+      return List.of();
+    }
     List<Step> steps = new ArrayList<>();
     prepare().ifPresent(steps::add);
     boolean isActive = context.activeOn(layer).contains(node);

@@ -1,17 +1,30 @@
 package io.cairn.engine.service;
 
+import io.cairn.engine.Context;
 import io.cairn.engine.step.Command;
+import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A service that was installed before Cairn came, and may outlive the cluster. */
 public record InstalledService(Layer.Service layer, Cluster cluster) {
   /** The files and directories that may hold its configuration. */
   public List<String> configuration() {
     return Drift.places(layer);
+  }
+
+  /** The step that makes its unit depend on its data; empty if it does already. */
+  public Optional<Step> register(NodeName node, Context context) {
+    return context
+        .facts(node)
+        .flatMap(
+            facts ->
+                new ServicePlanner(layer, node, context)
+                    .register(facts, ServiceFacts.of(layer, facts)));
   }
 
   /** Removes Cairn's additions, and does not stop the service. A daemon-reload must follow. */

@@ -44,6 +44,9 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
     if (!seen.missing().isEmpty()) {
       steps.add(install(seen.missing()));
     }
+    if (context.isConverted(layer, node)) {
+      return steps;
+    }
     steps.addAll(new FilePlanner(layer, node, context).steps(facts));
     register(facts, seen).ifPresent(steps::add);
     if (isWanted() && !seen.isUp()) {
@@ -137,7 +140,7 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
       printf '#!/bin/sh\\n# by Cairn, while it installs\\nexit 101\\n' > $policy
       chmod 755 $policy""";
 
-  private Optional<Step> register(NodeFacts facts, ServiceFacts seen) {
+  Optional<Step> register(NodeFacts facts, ServiceFacts seen) {
     ManagedFile file = ServiceUnit.file(layer, cluster());
     List<Command> commands = new ArrayList<>();
     List<String> why = new ArrayList<>();

@@ -209,6 +209,13 @@ public record Step(
       return this;
     }
 
+    /** Adds the guards and checks of a step whose commands this one runs among its own. */
+    public Builder includes(Step part) {
+      guards.addAll(part.guards());
+      checks.addAll(part.checks());
+      return this;
+    }
+
     /** Adds a postcondition. */
     public Builder check(Guard check) {
       checks.add(check);

@@ -51,6 +51,11 @@ public final class DrbdPlanner {
   /** The passes, in the order in which their steps will run. */
   public List<Step> steps() {
     steps.addAll(setup.steps());
+    if (view.seen().stream().anyMatch(setup::isConverted)) {
+      // the peer only waits: the initial sync starts when the converted replica connects
+      view.seen().stream().filter(on -> !setup.isConverted(on)).forEach(this::bringUp);
+      return List.copyOf(steps);
+    }
     steps.addAll(newName.settle());
     view.seen().forEach(this::bringUp);
     if (view.isSingle()) {

@@ -78,13 +78,14 @@ final class ResourceSetup {
                 Metadata.Unknown _ ->
                 false;
           };
-      if (isToBeMade) {
+      if (isToBeMade && !isConverted(on)) {
         Step create =
             external(on.node())
                 .map(it -> createExternal(on, it))
                 .orElseGet(() -> createMetadata(on));
         steps.addAll(
             ReplicaRebuild.of(view)
+                .filter(rebuild -> !isConverted(rebuild.from()))
                 .map(rebuild -> new RebuildSource(rebuild, context).guarding(create))
                 .orElse(List.of(create)));
       }
@@ -93,6 +94,11 @@ final class ResourceSetup {
       }
     }
     return steps;
+  }
+
+  /** Whether the node is yet to get its {@link InPlaceReplica}. */
+  boolean isConverted(ResourceView.OnNode on) {
+    return context.isConverted(view.declared(), on.node());
   }
 
   private List<Step> secrets() {

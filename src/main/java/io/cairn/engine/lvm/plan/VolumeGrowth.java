@@ -135,6 +135,9 @@ public record VolumeGrowth(VgLayers layers, NodeName node, Context context, LvmF
   }
 
   private Optional<Step> volume(Layer.LogicalVolume volume) {
+    if (context.isConverted(volume, node)) {
+      return Optional.empty();
+    }
     return extend(
         volume,
         "logical volume",

@@ -1,4 +1,4 @@
-package io.cairn.handover;
+package io.cairn.engine.lvm.plan;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.lvm.state.LvmFacts;
@@ -6,6 +6,8 @@ import io.cairn.engine.lvm.state.Vg;
 import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.engine.step.Command;
+import io.cairn.engine.step.Guard;
+import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
@@ -15,9 +17,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The cluster's tag, which makes a hand-built volume group and its declared volumes Cairn's. */
-record LvmTags(Layer.VolumeGroup group, NodeName node, Context context) {
-  /** The commands that add the missing tags. */
-  List<Command> commands() {
+public record LvmTags(Layer.VolumeGroup group, NodeName node, Context context) {
+  /** The step that adds the missing tags. */
+  public Optional<Step.Builder> step() {
+    List<Command> commands = commands();
+    Step.Builder step =
+        Step.layer(group.name(), "tag", node)
+            .says(
+                "Tag the declared volumes of " + group.name(),
+                "Cairn changes only volumes with the cluster's tag")
+            .runs(commands);
+    // on a secondary, LVM could find the group on DRBD's backing disk
+    context
+        .cluster()
+        .mobility(group)
+        .resource()
+        .ifPresent(resource -> step.guard(Guard.isPrimary(resource.name())));
+    return commands.isEmpty() ? Optional.empty() : Optional.of(step);
+  }
+
+  private List<Command> commands() {
     List<Command> commands = new ArrayList<>(tags("--addtag"));
     // the LVM engine turns it off for other groups, once their unit is enabled
     if (autoactivates() && context.cluster().mobility(group).resource().isPresent()) {
@@ -27,7 +46,7 @@ record LvmTags(Layer.VolumeGroup group, NodeName node, Context context) {
   }
 
   /** Shell for any node: a volume group on DRBD is changed where it is active. */
-  Optional<String> undo() {
+  public Optional<String> undo() {
     List<Command> commands = new ArrayList<>(tags("--deltag"));
     if (autoactivates()) {
       // vgchange fails if the value is set already (lvm2, tools/vgchange.c,

@@ -1,0 +1,68 @@
+package io.cairn.engine.drbd.plan;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.drbd.command.DrbdCommands;
+import io.cairn.engine.drbd.command.DrbdGuards;
+import io.cairn.engine.drbd.command.ExternalMetadata;
+import io.cairn.engine.drbd.state.MetadataPairing;
+import io.cairn.engine.step.Command;
+import io.cairn.engine.step.Step;
+import io.cairn.graph.name.DevicePath;
+import io.cairn.graph.name.NodeName;
+import io.cairn.shell.Script;
+
+/** The steps that make an unmounted device with data the first replica of a resource. */
+public record InPlaceReplica(ResourceView view, NodeName node, Context context) {
+  private DevicePath disk() {
+    return context.deviceBelow(view.declared(), node);
+  }
+
+  private Step.Builder metadata() {
+    return Step.layer(view.name(), "add-metadata", node)
+        .says("Create DRBD metadata for " + disk(), "its data is to be replicated");
+  }
+
+  /** Creates internal metadata, after a command that clears its place behind the data. */
+  public Step appendMetadata(Command clear) {
+    return metadata().runs(clear, DrbdCommands.appendMetadata(view.name())).build();
+  }
+
+  /** An interrupted attempt may have left its metadata, and the resource attached. */
+  public Step createMetadata(ExternalMetadata external) {
+    Step.Builder step = metadata();
+    if (view.on(node).flatMap(ResourceView.OnNode::minor).isPresent()) {
+      step.guard(external.isConfigured());
+    } else {
+      external.isFree(context.facts(node).orElseThrow()).forEach(step::guard);
+    }
+    return step.guard(
+            external.is(
+                MetadataPairing.BLANK,
+                MetadataPairing.ORPHANED,
+                MetadataPairing.BYPASSED,
+                MetadataPairing.PAIRED))
+        .guard(external.covers(disk()))
+        .runs(external.create())
+        .build();
+  }
+
+  /** Follows the metadata, in a script that has the resource's name in {@code $resource}. */
+  public Step promote() {
+    DrbdGuards guards = view.guards();
+    String script =
+        Script.resource(InPlaceReplica.class, "promote-in-place.sh")
+            .withoutFinalNewline()
+            .with("minor", view.slot().minor())
+            .withShell("isJustCreated", guards.isJustCreated().test().toShell())
+            .withShell("isAlone", guards.isAlone().test().toShell())
+            .withShell("markAlone", DrbdCommands.markAlone(view.name()).toShell())
+            .text();
+    return Step.layer(view.name(), "promote-in-place", node)
+        .says("Promote the resource before it connects", "only this node has the data")
+        .guard(guards.isReadAsMeant())
+        .guard(guards.isBackedBy(disk()))
+        .runs(Command.script(script))
+        .check(guards.isUpToDateHere())
+        .build();
+  }
+}

@@ -1,0 +1,38 @@
+package io.cairn.engine.lvm.plan;
+
+import io.cairn.engine.Context;
+import io.cairn.engine.snapshot.SnapshotTags;
+import io.cairn.engine.step.Command;
+import io.cairn.engine.step.Step;
+import io.cairn.graph.Layer;
+import io.cairn.graph.name.NodeName;
+import io.cairn.graph.unit.Size;
+import io.cairn.shell.Shell;
+
+/** A logical volume of the administrator's that becomes Cairn's while it is in use. */
+public record AdoptedVolume(Layer.LogicalVolume volume, NodeName node, Context context) {
+  /**
+   * Tags and extends the volume, in a script that has its device in {@code $disk}.
+   *
+   * @param onceExtended runs only if the volume was smaller
+   */
+  public Step extend(Size size, Command onceExtended) {
+    String tag = SnapshotTags.cluster(context.cluster().name());
+    return Step.layer(volume.name(), "adopt", node)
+        .says("Tag " + volume.name() + ", and extend it", "the file declares " + volume.size())
+        .runs(
+            Command.script(
+                """
+            export LVM_SUPPRESS_FD_WARNINGS=1
+            lvchange --addtag %1$s -- "$disk"
+            # an interrupted lvextend may have changed only the metadata
+            lvchange --refresh -- "$disk"
+            if [ "$(blockdev --getsize64 "$disk")" -lt %2$d ]; then
+              lvextend --size %2$db -- "$disk"
+              [ "$(blockdev --getsize64 "$disk")" = %2$d ]
+              %3$s
+            fi"""
+                    .formatted(Shell.quote(tag), size.bytes(), onceExtended.toShell())))
+        .build();
+  }
+}
