@@ -1,6 +1,7 @@
 package io.cairn.engine.lvm.plan;
 
 import io.cairn.engine.Context;
+import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Step;
@@ -20,6 +21,7 @@ public record AdoptedVolume(Layer.LogicalVolume volume, NodeName node, Context c
     String tag = SnapshotTags.cluster(context.cluster().name());
     return Step.layer(volume.name(), "adopt", node)
         .says("Tag " + volume.name() + ", and extend it", "the file declares " + volume.size())
+        .guard(VgPlanner.guards(VgLayers.of(volume, context.cluster()), context).isOurs())
         .runs(
             Command.script(
                 """
