@@ -48,6 +48,22 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
   }
 
   List<Step> around(List<Step> others) {
+    if (facts().mounts().at(stack.mount()).isEmpty()) {
+      // an interrupted switch has stopped the services, and reading again would keep them down
+      return changes(others);
+    }
+    Step read = replica().read();
+    return Stream.concat(
+            Stream.of(read.also(Set.of(), Set.of(PREPARED))),
+            changes(others).stream().map(step -> step.also(read.provides(), Set.of())))
+        .toList();
+  }
+
+  private InPlaceReplica replica() {
+    return new InPlaceReplica(stack.view(context), stack.source(), context);
+  }
+
+  private List<Step> changes(List<Step> others) {
     List<Step> steps = new ArrayList<>(List.of(begin()));
     Stream.concat(others.stream(), new ServiceCopy(stack).steps().stream())
         .forEach(
@@ -150,7 +166,7 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
   }
 
   private Step.Builder switchOver() {
-    InPlaceReplica replica = new InPlaceReplica(stack.view(context), stack.source(), context);
+    InPlaceReplica replica = replica();
     Step metadata = createMetadata(replica);
     Step promote = replica.promote();
     List<Step> registrations = registrations();

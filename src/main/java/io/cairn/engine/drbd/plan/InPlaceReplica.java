@@ -6,6 +6,7 @@ import io.cairn.engine.drbd.command.DrbdGuards;
 import io.cairn.engine.drbd.command.ExternalMetadata;
 import io.cairn.engine.drbd.state.MetadataPairing;
 import io.cairn.engine.step.Command;
+import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
@@ -15,6 +16,16 @@ import io.cairn.shell.Script;
 public record InPlaceReplica(ResourceView view, NodeName node, Context context) {
   private DevicePath disk() {
     return context.deviceBelow(view.declared(), node);
+  }
+
+  /** Fails at a bad sector, at which DRBD would detach the only copy of the data. */
+  public Step read() {
+    return Step.layer(view.name(), "read-source", node)
+        .says(
+            "Read all of " + disk(), "in the initial sync, one bad sector would stop the services")
+        .runs(DrbdCommands.readWhole(disk()))
+        .provides(LayerCondition.SOURCE_READ.of(view.name(), node))
+        .build();
   }
 
   private Step.Builder metadata() {
