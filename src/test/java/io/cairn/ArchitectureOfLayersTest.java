@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -26,8 +28,14 @@ import org.junit.jupiter.api.Test;
 
 /** A new type of layer must not compile until every rule that concerns it has been decided. */
 class ArchitectureOfLayersTest {
+  private static final List<ClassDesc> LAYER_TYPES =
+      ArchitectureTest.CAIRN.get(Layer.class).getAllSubclasses().stream()
+          .map(type -> ClassDesc.of(type.getName()))
+          .toList();
+
   @Test
   void noSwitchOverLayersHasACatchAll() {
+    assertThat(LAYER_TYPES).contains(ClassDesc.of(Lxc.class.getName()));
     assertThat(
             ArchitectureTest.CAIRN.stream()
                 .filter(ArchitectureOfLayersTest::hasCatchAll)
@@ -60,7 +68,7 @@ class ArchitectureOfLayersTest {
     return Stream.concat(
             method.getInstanceofChecks().stream().map(check -> check.getRawType()),
             method.getReferencedClassObjects().stream().map(literal -> literal.getRawType()))
-        .anyMatch(type -> type.isEquivalentTo(Layer.Drbd.class));
+        .anyMatch(type -> type.isEquivalentTo(Drbd.class));
   }
 
   private static boolean hasCatchAll(JavaClass type) {
@@ -84,9 +92,7 @@ class ArchitectureOfLayersTest {
     return element instanceof InvokeDynamicInstruction call
         && call.name().equalsString("typeSwitch")
         && call.bootstrapArgs().stream()
-            .anyMatch(
-                label ->
-                    label instanceof ClassDesc type && type.displayName().startsWith("Layer$"));
+            .anyMatch(label -> label instanceof ClassDesc type && LAYER_TYPES.contains(type));
   }
 
   private static Label defaultOf(CodeElement jump) {

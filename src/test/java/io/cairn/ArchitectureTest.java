@@ -14,7 +14,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.GeneralCodingRules;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.Manual;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -217,7 +217,7 @@ class ArchitectureTest {
             resideOutsideOfPackages("io.cairn.graph", "io.cairn.cluster..", "io.cairn.engine.lxc"))
         .should()
         .dependOnClassesThat()
-        .areAssignableTo(Layer.Lxc.class)
+        .areAssignableTo(Lxc.class)
         .check(CAIRN);
   }
 

@@ -2,6 +2,7 @@ package io.cairn.app;
 
 import io.cairn.app.port.UserException;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
@@ -40,7 +41,7 @@ public record AcceptedLoss(List<String> names) {
                 cluster.bottomUp().stream()
                     .filter(layer -> layer.name().text().equals(name))
                     .flatMap(layer -> cluster.downFrom(layer).stream())
-                    .filter(Layer.Drbd.class::isInstance))
+                    .filter(Drbd.class::isInstance))
             .toList();
     if (layers.isEmpty()) {
       throw new UserException(

@@ -6,6 +6,7 @@ import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.engine.export.ExportLogin;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Export;
 import io.cairn.graph.Layer;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,7 @@ public record ChangeExportPassword(Invocation invocation, String layer, Optional
 
   private ExportLogin login(Layer named, Cluster cluster) {
     List<ExportLogin> logins =
-        named instanceof Layer.Export export ? ExportLogin.of(export, cluster) : List.of();
+        named instanceof Export export ? ExportLogin.of(export, cluster) : List.of();
     if (logins.isEmpty()) {
       throw new UserException(
           layer + " has no password: name a layer of type smb, or of type iscsi with 'chap'.");

@@ -8,7 +8,9 @@ import io.cairn.app.session.Invocation;
 import io.cairn.engine.lxc.ContainerClone;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.graph.Below;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
+import io.cairn.graph.ThinVolume;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.net.Subnet;
 import io.cairn.operate.Snapshots;
@@ -41,7 +43,7 @@ public final class CloneLayer {
                 layer,
                 new Approval.NotNeeded(),
                 (all, of) ->
-                    of instanceof Layer.FileSystem fileSystem
+                    of instanceof FileSystem fileSystem
                         ? fileSystem(all, fileSystem, snapshot)
                         : container(all, of, snapshot));
     if (result == Result.DONE) {
@@ -73,11 +75,11 @@ public final class CloneLayer {
   }
 
   private Snapshots.Answer fileSystem(
-      Snapshots all, Layer.FileSystem fileSystem, Optional<SnapshotName> snapshot) {
+      Snapshots all, FileSystem fileSystem, Optional<SnapshotName> snapshot) {
     LayerName volume = NameLookup.newLayer(copy + "-disk");
     String beside = fileSystem.mount().substring(0, fileSystem.mount().lastIndexOf('/') + 1);
-    Layer.FileSystem made =
-        new Layer.FileSystem(
+    FileSystem made =
+        new FileSystem(
             NameLookup.newLayer(copy),
             new Below.OnLayer(volume),
             List.of(),
@@ -92,14 +94,14 @@ public final class CloneLayer {
     return all.clone(fileSystem, made, volume, snapshot);
   }
 
-  private static String declaration(LayerName volume, Layer.ThinVolume origin) {
+  private static String declaration(LayerName volume, ThinVolume origin) {
     String nodes = origin.declaredNodes().isEmpty() ? "" : ", nodes: " + origin.declaredNodes();
     return "%s: { type: thin, over: %s, size: %s%s }"
         .formatted(
             volume, ((Below.OnLayer) origin.over()).name(), origin.size().exactText(), nodes);
   }
 
-  private static String declaration(Layer.FileSystem made, LayerName volume) {
+  private static String declaration(FileSystem made, LayerName volume) {
     return "%s: { type: %s, over: %s, mount: %s }"
         .formatted(made.name(), made.format().word(), volume, made.mount());
   }

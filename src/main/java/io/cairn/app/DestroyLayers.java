@@ -9,6 +9,7 @@ import io.cairn.cluster.ParseResult;
 import io.cairn.cluster.grammar.LongForm;
 import io.cairn.engine.UndeclaredLayer;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.operate.Destroy;
@@ -61,7 +62,7 @@ public record DestroyLayers(Invocation invocation, boolean isDryRun) {
    */
   private static void requireWholeGroups(List<Layer> going, Cluster cluster) {
     for (Layer layer : going) {
-      if (layer instanceof Layer.Drbd resource
+      if (layer instanceof Drbd resource
           && !going.containsAll(cluster.groupOf(resource).members())) {
         throw UserException.refused(
             "%s move together, so %s cannot be destroyed alone."

@@ -6,7 +6,7 @@ import io.cairn.engine.drbd.command.ExternalMetadata;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.graph.Below;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.operate.ClusterConnection;
 import io.cairn.provider.lab.BmcFault;
@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 
 /** The events of a random drill, as actions in the lab. */
 record LabEvents(
-    Lab lab, ClusterConnection site, Layer.Drbd resource, Path file, Consumer<String> progress) {
+    Lab lab, ClusterConnection site, Drbd resource, Path file, Consumer<String> progress) {
   private static final String CLUSTER_UNITS = "pacemaker.service corosync.service";
 
   /** A repaired disk may take some seconds to appear. A resource that is down stays down. */

@@ -7,7 +7,7 @@ import io.cairn.app.session.Session;
 import io.cairn.engine.Context;
 import io.cairn.engine.OmittedLayers;
 import io.cairn.engine.pacemaker.PacemakerOperations;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.operate.Move;
 import io.cairn.operate.Recovery;
@@ -59,7 +59,7 @@ public record MaintainNode(Invocation invocation, String name, boolean offline) 
               .formatted(stays.get(), OmittedLayers.CORRECTION));
     }
     session.expect(() -> evacuationPlans(session, context, node, mode));
-    for (Layer.Drbd resource : Recovery.inUse(context, node)) {
+    for (Drbd resource : Recovery.inUse(context, node)) {
       // an earlier move may have included it; Pacemaker stops a dual-primary one at standby
       Context now = session.survey();
       if (resource.isShared() || !Recovery.inUse(now, node).contains(resource)) {
@@ -91,7 +91,7 @@ public record MaintainNode(Invocation invocation, String name, boolean offline) 
   /** The plans of the possible moves, except for a resource that an earlier move includes. */
   private static List<Plan> movePlans(List<Move.Feasibility> moves) {
     List<Plan> plans = new ArrayList<>();
-    Set<Layer.Drbd> moved = new HashSet<>();
+    Set<Drbd> moved = new HashSet<>();
     for (Move.Feasibility feasibility : moves) {
       if (feasibility instanceof Move.Feasibility.Possible move && !moved.contains(move.base())) {
         plans.add(move.plan());
@@ -102,7 +102,7 @@ public record MaintainNode(Invocation invocation, String name, boolean offline) 
   }
 
   private static Result moveAway(
-      Session session, Context context, Layer.Drbd resource, NodeName node, Move.Mode mode) {
+      Session session, Context context, Drbd resource, NodeName node, Move.Mode mode) {
     return switch (feasibility(context, resource, node, mode)) {
       case Move.Feasibility.Possible possible -> MoveLayer.move(session, possible);
       case Move.Feasibility.AlreadyThere _ -> Result.DONE;
@@ -114,7 +114,7 @@ public record MaintainNode(Invocation invocation, String name, boolean offline) 
 
   /** The move to the first other node that can take the resource, or else the last refusal. */
   private static Move.Feasibility feasibility(
-      Context context, Layer.Drbd resource, NodeName node, Move.Mode mode) {
+      Context context, Drbd resource, NodeName node, Move.Mode mode) {
     Move.Feasibility feasibility =
         new Refusal(
             "it has no replica on another node.", "Add a second node to it in the cluster file.");
@@ -137,7 +137,7 @@ public record MaintainNode(Invocation invocation, String name, boolean offline) 
     if (!standby(session, node, false)) {
       return Result.FAILED;
     }
-    for (Layer.Drbd away : Recovery.awayFromHome(context, node)) {
+    for (Drbd away : Recovery.awayFromHome(context, node)) {
       if (Move.failsBack(context.cluster(), away)) {
         session.say(
             "Pacemaker moves "

@@ -9,6 +9,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.address.AddressMove;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.operate.FloatingIpMove;
@@ -25,7 +26,7 @@ record MoveAddress(Session session) {
       return Optional.empty();
     }
     return Optional.of(
-        layer instanceof Layer.Address address
+        layer instanceof Vip address
             ? plan(new AddressMove(address, session.survey()), to)
             : immovable(layer, to));
   }
@@ -35,7 +36,7 @@ record MoveAddress(Session session) {
         session.cluster(),
         service.name() + " runs on all of its nodes: there is nothing to move.",
         session.cluster().upFrom(service).stream()
-            .filter(Layer.Address.class::isInstance)
+            .filter(Vip.class::isInstance)
             .map(address -> "To move its clients: cairn move " + address.name() + " " + to)
             .findFirst()
             .orElse("Only a floating IP over it can move."));
@@ -58,7 +59,7 @@ record MoveAddress(Session session) {
     if (!session.cluster().isWithoutStorage(layer)) {
       return Optional.empty();
     }
-    if (!(layer instanceof Layer.Address address)) {
+    if (!(layer instanceof Vip address)) {
       MovePreview.Impossible refusal = immovable(layer, to);
       throw UserException.refused(refusal.why(), refusal.correction());
     }
@@ -132,7 +133,7 @@ record MoveAddress(Session session) {
     return cluster.bottomUpOn(node).stream()
         .filter(layer -> AddressMove.isMovable(layer, cluster))
         .filter(layer -> context.activeOn(layer).contains(node))
-        .map(layer -> new AddressMove((Layer.Address) layer, context))
+        .map(layer -> new AddressMove((Vip) layer, context))
         .toList();
   }
 

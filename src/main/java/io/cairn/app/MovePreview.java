@@ -1,7 +1,7 @@
 package io.cairn.app;
 
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
@@ -25,7 +25,7 @@ public sealed interface MovePreview {
   record AlreadyThere(Cluster cluster, LayerName base, NodeName node) implements MovePreview {
     public String text() {
       return base
-          + (cluster.layer(base) instanceof Layer.Address ? " is on " : " is primary on ")
+          + (cluster.layer(base) instanceof Vip ? " is on " : " is primary on ")
           + node
           + " already; nothing was done.";
     }

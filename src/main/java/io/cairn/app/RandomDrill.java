@@ -9,6 +9,8 @@ import io.cairn.drill.Sequence;
 import io.cairn.drill.SequenceResult;
 import io.cairn.engine.Context;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Failover;
@@ -30,7 +32,7 @@ import java.util.function.Function;
  * {@code cairn drill --random} and {@code --replay}. It takes no lock on the nodes, because the
  * commands that it runs do.
  */
-public record RandomDrill(Session session, Layer.Drbd resource, Layer.FileSystem data, Path file) {
+public record RandomDrill(Session session, Drbd resource, FileSystem data, Path file) {
   /** Runs the sequences; {@code exit} ends the program after an interruption. */
   public static Result run(Invocation invocation, int count, long seed, Runnable exit) {
     return inLab(invocation, exit, drill -> drill.run(count, seed));
@@ -74,12 +76,12 @@ public record RandomDrill(Session session, Layer.Drbd resource, Layer.FileSystem
   private static RandomDrill of(Session session, Path file) {
     Cluster cluster = session.cluster();
     for (Layer layer : cluster.layers().values()) {
-      Optional<Layer.Drbd> resource =
+      Optional<Drbd> resource =
           cluster
               .mobility(layer)
               .resource()
               .filter(drbd -> cluster.failover(drbd) == Failover.AUTOMATIC && !drbd.isShared());
-      if (layer instanceof Layer.FileSystem data && resource.isPresent()) {
+      if (layer instanceof FileSystem data && resource.isPresent()) {
         return new RandomDrill(session, resource.get(), data, file);
       }
     }

@@ -7,6 +7,7 @@ import io.cairn.app.session.Session;
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.plan.SplitBrain;
 import io.cairn.engine.pacemaker.PacemakerOperations;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.operate.Move;
@@ -40,7 +41,7 @@ public record RejoinNode(Invocation invocation, String node, boolean offline) {
       if (!WitnessUpdate.due(now).run(session)) {
         return Result.FAILED;
       }
-      for (Layer.Drbd away : Recovery.awayFromHome(now, returned)) {
+      for (Drbd away : Recovery.awayFromHome(now, returned)) {
         if (!roles) {
           session.say(
               away.name()
@@ -60,7 +61,7 @@ public record RejoinNode(Invocation invocation, String node, boolean offline) {
   }
 
   /** The node has rejoined even if the resource cannot move. */
-  private Result moveBack(Session session, Layer.Drbd away, NodeName home) {
+  private Result moveBack(Session session, Drbd away, NodeName home) {
     Context context = session.survey();
     if (PacemakerOperations.isOutsideCluster(home, context)) {
       MaintainNode.awaitMembership(session, home);
@@ -79,7 +80,7 @@ public record RejoinNode(Invocation invocation, String node, boolean offline) {
   private static void refuseSplitBrain(Context context) {
     for (Layer layer : context.cluster().layers().values()) {
       Optional<SplitBrain> split =
-          layer instanceof Layer.Drbd drbd ? Recovery.splitBrain(context, drbd) : Optional.empty();
+          layer instanceof Drbd drbd ? Recovery.splitBrain(context, drbd) : Optional.empty();
       if (split.isPresent()) {
         throw new UserException(
             layer.name()

@@ -10,8 +10,8 @@ import io.cairn.engine.drbd.plan.SplitBrain;
 import io.cairn.engine.export.LostWrites;
 import io.cairn.engine.pacemaker.WitnessBlock;
 import io.cairn.engine.systemd.Units;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;
-import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
 import io.cairn.operate.Recovery;
@@ -39,12 +39,12 @@ public record ResolveSplitBrain(
 
   public Result run() {
     try (Session session = invocation.changing("cairn resolve " + layer)) {
-      if (!(session.layer(layer) instanceof Layer.Drbd resource)) {
+      if (!(session.layer(layer) instanceof Drbd resource)) {
         throw new UserException(
             layer + " is not a DRBD resource; only these can have a split brain.");
       }
       Context context = session.emergencySurvey(List.of(resource));
-      SequencedMap<Layer.Drbd, SplitBrain> splits = Recovery.splitBrains(context, resource);
+      SequencedMap<Drbd, SplitBrain> splits = Recovery.splitBrains(context, resource);
       if (!splits.containsKey(resource)) {
         throw new UserException(
             layer + " has no split brain that both its nodes report; nothing was changed.");
@@ -52,16 +52,16 @@ public record ResolveSplitBrain(
       DrbdGroup group = session.cluster().groupOf(resource);
       splits.values().forEach(split -> show(split, group, session));
       NodeName survivor = survivor(splits.firstEntry().getValue(), session);
-      List<Layer.Drbd> toName = new ArrayList<>(splits.keySet());
+      List<Drbd> toName = new ArrayList<>(splits.keySet());
       toName.addAll(ofUnknownOrigin(group, splits.keySet(), survivor, context));
-      for (Layer.Drbd each : toName) {
+      for (Drbd each : toName) {
         String prefix = group.hasSeveral() ? "\n" + each.name() + ": " : "\n";
         SplitBrain split = splits.get(each);
         session.say(prefix + (split == null ? mayBeMixed(survivor) : loss(split, survivor)));
       }
       LostWrites.initiatorWarning(resource, session.cluster()).ifPresent(session::say);
       Plan plan = Recovery.resolve(context, splits, survivor);
-      for (Layer.Drbd each : toName) {
+      for (Drbd each : toName) {
         new Approval.Named(each.name().text(), invocation.yes(), destroy)
             .obtain(
                 plan,
@@ -99,12 +99,11 @@ public record ResolveSplitBrain(
    * The members without a split brain that may hold the other node's writes, because they are not
    * primary on the survivor. Refuses if one is primary on the other node.
    */
-  private static List<Layer.Drbd> ofUnknownOrigin(
-      DrbdGroup group, Set<Layer.Drbd> split, NodeName survivor, Context context) {
-    List<Layer.Drbd> others =
-        group.members().stream().filter(member -> !split.contains(member)).toList();
+  private static List<Drbd> ofUnknownOrigin(
+      DrbdGroup group, Set<Drbd> split, NodeName survivor, Context context) {
+    List<Drbd> others = group.members().stream().filter(member -> !split.contains(member)).toList();
     for (NodeName node : context.cluster().nodesOf(group.first())) {
-      for (Layer.Drbd member : others) {
+      for (Drbd member : others) {
         if (!node.equals(survivor) && Recovery.inUse(context, node).contains(member)) {
           throw UserException.refused(
               "%s has no split brain, and is primary on %s: a service would get %1$s from %2$s, and its other data from %s."

@@ -8,8 +8,17 @@ import io.cairn.app.session.Session;
 import io.cairn.engine.Context;
 import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
+import io.cairn.graph.GlusterMount;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
+import io.cairn.graph.LvmLayer;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.load.Load;
@@ -74,9 +83,9 @@ public record RunLoad(
 
   private Load load(Layer on, Context context) {
     return switch (on) {
-      case Layer.FileSystem files -> new Load.Files(files.mount());
-      case Layer.GlusterMount files -> new Load.Files(files.mount());
-      case Application _, Layer.Address _ ->
+      case FileSystem files -> new Load.Files(files.mount());
+      case GlusterMount files -> new Load.Files(files.mount());
+      case Application _, Vip _ ->
           new Load.Pages(
               url.or(() -> page(on, context))
                   .orElseThrow(
@@ -85,13 +94,7 @@ public record RunLoad(
                               "The file names no port of "
                                   + layer
                                   + ": give the page with --url.")));
-      case Layer.Existing _,
-          Layer.Partition _,
-          Layer.Raid _,
-          Luks _,
-          Layer.Lvm _,
-          Layer.Drbd _,
-          Layer.Top _ ->
+      case ExistingLayer _, Partition _, Raid _, Luks _, LvmLayer _, Drbd _, TopLayer _ ->
           throw new UserException(
               layer + " is neither a file system nor a service nor a floating IP.");
     };
@@ -108,8 +111,8 @@ public record RunLoad(
     Optional<IpAddress> address =
         context.activeOn(on).stream()
             .findFirst()
-            .flatMap(node -> all.floatingIp((Layer.Top) on, node))
-            .or(() -> all.floatingIp((Layer.Top) on))
+            .flatMap(node -> all.floatingIp((TopLayer) on, node))
+            .or(() -> all.floatingIp((TopLayer) on))
             .or(
                 () ->
                     context.activeOn(on).stream()

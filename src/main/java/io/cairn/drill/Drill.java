@@ -4,8 +4,17 @@ import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
+import io.cairn.graph.Guest;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
+import io.cairn.graph.LvmLayer;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.node.Fence;
@@ -21,7 +30,7 @@ import java.util.stream.Stream;
  *
  * @param resources the resources that are active there at the start
  */
-public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.Drbd> resources) {
+public record Drill(Cluster cluster, Failure failure, NodeName node, List<Drbd> resources) {
   private static final String UNDISTURBED =
       "nothing moves: the nodes stay connected by the replication link";
 
@@ -201,14 +210,14 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
   private boolean isUpToMajority() {
     Stream<NodeName> deciding =
         cluster.layers().values().stream()
-            .filter(layer -> layer instanceof Layer.Drbd resource && isAutomatic(resource))
+            .filter(layer -> layer instanceof Drbd resource && isAutomatic(resource))
             .flatMap(resource -> cluster.nodesOf(resource).stream());
     return failure == Failure.LINKS && isAutomatic() && deciding.distinct().count() > 2;
   }
 
   /** Whether both nodes are active at the same time. */
   boolean isShared() {
-    return resources.stream().anyMatch(Layer.Drbd::isShared);
+    return resources.stream().anyMatch(Drbd::isShared);
   }
 
   /** The node on which the resources must be active in the end. */
@@ -236,11 +245,8 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
   }
 
   /** The file systems that are active on the node, and can fail over. */
-  public List<Layer.FileSystem> fileSystems() {
-    return over()
-        .filter(Layer.FileSystem.class::isInstance)
-        .map(Layer.FileSystem.class::cast)
-        .toList();
+  public List<FileSystem> fileSystems() {
+    return over().filter(FileSystem.class::isInstance).map(FileSystem.class::cast).toList();
   }
 
   private Stream<Layer> over() {
@@ -252,17 +258,17 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
         .filter(
             layer ->
                 switch (layer) {
-                  case Layer.Guest _ -> true;
+                  case Guest _ -> true;
                   // otherwise the service's own unit decides about restarts
                   case Application _ -> isAutomatic();
-                  case Layer.Existing _,
-                      Layer.Partition _,
-                      Layer.Raid _,
+                  case ExistingLayer _,
+                      Partition _,
+                      Raid _,
                       Luks _,
-                      Layer.Lvm _,
-                      Layer.Drbd _,
-                      Layer.FileSystem _,
-                      Layer.Top _ ->
+                      LvmLayer _,
+                      Drbd _,
+                      FileSystem _,
+                      TopLayer _ ->
                       false;
                 })
         .flatMap(layer -> Units.active(layer, cluster).stream())
@@ -279,7 +285,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
     return isAutomatic() ? others(resources.stream().filter(this::isAutomatic)) : others();
   }
 
-  private List<NodeName> others(Stream<Layer.Drbd> of) {
+  private List<NodeName> others(Stream<Drbd> of) {
     return of.flatMap(resource -> cluster.nodesOf(resource).stream())
         .distinct()
         .filter(other -> !other.equals(node))
@@ -290,7 +296,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
     return resources.stream().anyMatch(this::isAutomatic);
   }
 
-  private boolean isAutomatic(Layer.Drbd resource) {
+  private boolean isAutomatic(Drbd resource) {
     return cluster.failover(resource) == Failover.AUTOMATIC;
   }
 
@@ -323,8 +329,8 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Layer.
         .toList();
   }
 
-  List<Layer.Address> floatingIps() {
-    return over().filter(Layer.Address.class::isInstance).map(Layer.Address.class::cast).toList();
+  List<Vip> floatingIps() {
+    return over().filter(Vip.class::isInstance).map(Vip.class::cast).toList();
   }
 
   /** The services that declare {@code ready}. */

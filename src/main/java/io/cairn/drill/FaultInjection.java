@@ -7,7 +7,9 @@ import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.MemberUnits;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Application;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.FileSystem;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
@@ -141,7 +143,7 @@ record FaultInjection(Drill drill) {
             + "; sleep 5; ip route restore < /run/cairn-drill-routes; rm /run/cairn-drill-routes");
   }
 
-  private String remove(Layer.Address ip) {
+  private String remove(Vip ip) {
     return "ip address delete "
         + ip.sites().addressOn(drill.node())
         + " dev "
@@ -151,8 +153,7 @@ record FaultInjection(Drill drill) {
   // fallocate(1) writes no data: nothing is replicated, and a thin pool does not fill.
   // With noclobber it follows no symbolic link that the directory's owner has put there.
   private String fill() {
-    Function<Layer.FileSystem, String> file =
-        each -> Shell.quote(each.mount() + "/.cairn-drill-full");
+    Function<FileSystem, String> file = each -> Shell.quote(each.mount() + "/.cairn-drill-full");
     return during(
         each(
             drill.fileSystems(),
@@ -191,7 +192,7 @@ record FaultInjection(Drill drill) {
   }
 
   /** Unlike drbdadm, the unit checks that external metadata describes the disk. */
-  private static String attach(Layer.Drbd resource) {
+  private static String attach(Drbd resource) {
     return resource.metadata().isPresent()
         ? "systemctl reload-or-restart " + Units.resourceUp(resource.name())
         : "drbdadm attach " + resource.name();

@@ -3,7 +3,10 @@ package io.cairn.drill;
 import io.cairn.engine.readiness.ReadinessProbe;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.ComposeApp;
+import io.cairn.graph.Export;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
+import io.cairn.graph.TopLayer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
@@ -30,12 +33,12 @@ public record ServiceClient(LayerName service, IpAddress address, NodeName from,
    */
   static Optional<ServiceClient> of(
       Layer layer, List<NodeName> servers, NodeName from, Cluster cluster) {
-    if (!(layer instanceof Layer.Service
+    if (!(layer instanceof Service
         || (layer instanceof ComposeApp app && app.port().isPresent())
-        || layer instanceof Layer.Export)) {
+        || layer instanceof Export)) {
       return Optional.empty();
     }
-    Layer.Top service = (Layer.Top) layer;
+    TopLayer service = (TopLayer) layer;
     if (servers.stream().map(node -> cluster.floatingIp(service, node)).distinct().count() != 1) {
       return Optional.empty();
     }

@@ -11,6 +11,7 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Memoized;
 import io.cairn.graph.Neighbors;
@@ -346,10 +347,7 @@ public final class Context {
 
   /** The active layer to which this one yields on that node. */
   public Optional<LayerName> yieldsTo(Layer layer, NodeName node) {
-    return cluster
-        .yieldsTo(layer)
-        .filter(first -> activeOn(first).contains(node))
-        .map(Layer.Drbd::name);
+    return cluster.yieldsTo(layer).filter(first -> activeOn(first).contains(node)).map(Drbd::name);
   }
 
   private record Active(List<NodeName> nodes) {}

@@ -9,6 +9,7 @@ import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.ExistingLayer;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
@@ -18,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An engine for one kind of {@link Layer.Existing}. It reports on the device and offers it to the
+ * An engine for one kind of {@link ExistingLayer}. It reports on the device and offers it to the
  * layers above. It has no steps, and no subclass can add any.
  */
 public abstract class ExistingEngine implements BlockProvider {
@@ -30,18 +31,18 @@ public abstract class ExistingEngine implements BlockProvider {
 
   /** The state of the layer on a node that answered, with its findings. */
   protected abstract LayerState state(
-      Layer.Existing layer, NodeName node, NodeFacts facts, Context context);
+      ExistingLayer layer, NodeName node, NodeFacts facts, Context context);
 
   @Override
   public final boolean owns(Layer layer) {
-    return layer instanceof Layer.Existing existing && kind.isInstance(existing.kind());
+    return layer instanceof ExistingLayer existing && kind.isInstance(existing.kind());
   }
 
   /** The engine's layers on that node. */
-  protected final List<Layer.Existing> on(NodeName node, Cluster cluster) {
+  protected final List<ExistingLayer> on(NodeName node, Cluster cluster) {
     return cluster.bottomUpOn(node).stream()
         .filter(this::owns)
-        .map(Layer.Existing.class::cast)
+        .map(ExistingLayer.class::cast)
         .toList();
   }
 
@@ -67,7 +68,7 @@ public abstract class ExistingEngine implements BlockProvider {
 
   @Override
   public final LayerGuide guide(Layer layer, Cluster cluster) {
-    return new ExistingGuide((Layer.Existing) layer, cluster);
+    return new ExistingGuide((ExistingLayer) layer, cluster);
   }
 
   @Override
@@ -79,7 +80,7 @@ public abstract class ExistingEngine implements BlockProvider {
   public final List<LayerState> states(Context context) {
     List<LayerState> states = new ArrayList<>();
     for (NodeName node : context.cluster().nodes().keySet()) {
-      for (Layer.Existing layer : on(node, context.cluster())) {
+      for (ExistingLayer layer : on(node, context.cluster())) {
         states.add(
             context
                 .facts(node)
@@ -99,7 +100,7 @@ public abstract class ExistingEngine implements BlockProvider {
   }
 
   private static Optional<LayerState> onDrbd(
-      Layer.Existing layer, NodeName node, NodeFacts facts, Context context) {
+      ExistingLayer layer, NodeName node, NodeFacts facts, Context context) {
     DevicePath path = context.device(layer, node);
     return facts
         .blocks()
@@ -108,7 +109,7 @@ public abstract class ExistingEngine implements BlockProvider {
         .map(drbd -> failed(layer, node, "backed by DRBD", replicated(layer, node, drbd.path())));
   }
 
-  private static Finding replicated(Layer.Existing layer, NodeName node, String drbd) {
+  private static Finding replicated(ExistingLayer layer, NodeName node, String drbd) {
     return Finding.error(Code.DISK_EXISTING_ON_DRBD)
         .at(Location.on(node, layer.name()))
         .saw("a device that is backed by " + drbd, "a local device")

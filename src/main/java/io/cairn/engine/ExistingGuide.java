@@ -1,12 +1,12 @@
 package io.cairn.engine;
 
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.ExistingLayer;
 import io.cairn.graph.name.LayerName;
 import java.util.List;
 import java.util.Optional;
 
-record ExistingGuide(Layer.Existing layer, Cluster cluster) implements LayerGuide {
+record ExistingGuide(ExistingLayer layer, Cluster cluster) implements LayerGuide {
   @Override
   public List<String> size(LayerSizes measure) {
     return List.of(

@@ -11,7 +11,10 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import java.util.Collection;
 import java.util.List;
@@ -53,8 +56,8 @@ public record OmittedLayers(List<InstalledUnit> units) {
    * unit.
    */
   private static boolean supersedes(Layer layer, InstalledUnit unit, NodeName node) {
-    return (layer instanceof Layer.FileSystem && unit.mounts(layer.name().text()))
-        || (layer instanceof Layer.Address ip
+    return (layer instanceof FileSystem && unit.mounts(layer.name().text()))
+        || (layer instanceof Vip ip
             && unit.description()
                 .equals("Address " + ip.sites().addressOn(node).address() + " (Cairn)"));
   }
@@ -91,8 +94,7 @@ public record OmittedLayers(List<InstalledUnit> units) {
    * The omitted layers that run over that resource, and that this standby lacks, as a replaced node
    * does.
    */
-  public static Stream<InstalledUnit> lackedBy(
-      NodeName standby, Layer.Drbd resource, Context context) {
+  public static Stream<InstalledUnit> lackedBy(NodeName standby, Drbd resource, Context context) {
     return context.cluster().nodesOf(resource).stream()
         .filter(
             peer ->

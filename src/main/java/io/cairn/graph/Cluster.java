@@ -225,12 +225,12 @@ public final class Cluster {
   }
 
   /** The failover mode of that resource. Between a pair and its third node it is always manual. */
-  public Failover failover(Layer.Drbd resource) {
+  public Failover failover(Drbd resource) {
     return resource.pair().isPresent() ? Failover.MANUAL : failover;
   }
 
   /** Whether the resource has only one replica so far: {@code peer: later}. */
-  public boolean isSingle(Layer.Drbd resource) {
+  public boolean isSingle(Drbd resource) {
     return nodesOf(resource).size() == 1;
   }
 
@@ -240,9 +240,9 @@ public final class Cluster {
   }
 
   /** The stacked resource that gives that resource a third replica. */
-  public Optional<Layer.Drbd> thirdCopyOf(Layer.Drbd lower) {
+  public Optional<Drbd> thirdCopyOf(Drbd lower) {
     return above(lower).stream()
-        .flatMap(layer -> layer instanceof Layer.Drbd upper ? Stream.of(upper) : Stream.empty())
+        .flatMap(layer -> layer instanceof Drbd upper ? Stream.of(upper) : Stream.empty())
         .findFirst();
   }
 
@@ -365,30 +365,30 @@ public final class Cluster {
   }
 
   /** The floating IP by which clients reach the service at its first site. */
-  public Optional<IpAddress> floatingIp(Layer.Top service) {
+  public Optional<IpAddress> floatingIp(TopLayer service) {
     return addressBelow(service).map(ip -> ip.address().address());
   }
 
   /** The floating IP by which clients reach the service while it runs on that node. */
-  public Optional<IpAddress> floatingIp(Layer.Top service, NodeName node) {
+  public Optional<IpAddress> floatingIp(TopLayer service, NodeName node) {
     return addressBelow(service).map(ip -> ip.sites().addressOn(node).address());
   }
 
-  private Optional<Layer.Address> addressBelow(Layer.Top service) {
+  private Optional<Vip> addressBelow(TopLayer service) {
     List<Layer> below = downFrom(service);
     // a Compose application answers on one address only, so each layer's own comes first
     List<Layer> own =
         below.stream().anyMatch(ComposeApp.class::isInstance) ? lowerLayers(service) : List.of();
     return Stream.concat(own.stream(), below.stream())
-        .flatMap(layer -> layer instanceof Layer.Address ip ? Stream.of(ip) : Stream.empty())
+        .flatMap(layer -> layer instanceof Vip ip ? Stream.of(ip) : Stream.empty())
         .findFirst();
   }
 
   /** The floating IP that the export is declared over. */
-  public Layer.Address addressOf(Layer.Export export) {
+  public Vip addressOf(Export export) {
     return lowerLayers(export).stream()
-        .filter(Layer.Address.class::isInstance)
-        .map(Layer.Address.class::cast)
+        .filter(Vip.class::isInstance)
+        .map(Vip.class::cast)
         .findFirst()
         .orElseThrow();
   }
@@ -426,32 +426,32 @@ public final class Cluster {
   /** Whether the layer depends only on services, which then run on all their nodes. */
   public boolean isWithoutStorage(Layer layer) {
     return downFrom(layer).stream()
-        .allMatch(each -> each instanceof Layer.Service || each instanceof Layer.Address);
+        .allMatch(each -> each instanceof Service || each instanceof Vip);
   }
 
   /** The resource that has priority: the layer is stopped where that resource is active. */
-  public Optional<Layer.Drbd> yieldsTo(Layer layer) {
-    return layer instanceof Layer.Top top
+  public Optional<Drbd> yieldsTo(Layer layer) {
+    return layer instanceof TopLayer top
         ? top.yields().flatMap(first -> mobility(layer(first)).resource())
         : Optional.empty();
   }
 
   /** The layers that are stopped on that node while the resource is active there, top down. */
-  public List<Layer> yieldingTo(Layer.Drbd resource, NodeName node) {
+  public List<Layer> yieldingTo(Drbd resource, NodeName node) {
     return bottomUpOn(node).reversed().stream()
         .filter(layer -> yieldsTo(layer).filter(resource::equals).isPresent())
         .toList();
   }
 
   /** The resources that move together with that one, itself included. */
-  public DrbdGroup groupOf(Layer.Drbd resource) {
+  public DrbdGroup groupOf(Drbd resource) {
     return groups.getOrDefault(resource.name(), new DrbdGroup(List.of(resource)));
   }
 
   /** The services that depend on more than one resource of a group. */
   public List<Layer> servicesOverSeveralResources() {
     return bottomUp().stream()
-        .filter(layer -> layer instanceof Layer.Service && !groups.isEmpty())
+        .filter(layer -> layer instanceof Service && !groups.isEmpty())
         .filter(
             service ->
                 downFrom(service).stream().filter(each -> groups.containsKey(each.name())).count()
@@ -465,8 +465,8 @@ public final class Cluster {
   }
 
   /** The resources of that resource's group, and all layers that fail over with them, bottom up. */
-  public List<Layer> movingWith(Layer.Drbd resource) {
-    List<Layer.Drbd> members = groupOf(resource).members();
+  public List<Layer> movingWith(Drbd resource) {
+    List<Drbd> members = groupOf(resource).members();
     return members.stream()
         .flatMap(member -> upFrom(member).stream())
         .filter(layer -> mobility(layer).resource().filter(members::contains).isPresent())
@@ -481,21 +481,15 @@ public final class Cluster {
    */
   public Layer lowestOf(Layer layer) {
     return switch (layer) {
-      case Layer.Drbd resource -> resource.pair().map(near -> layer(near.lower())).orElse(layer);
-      case Layer.GlusterMount _ -> lowerLayers(layer).getFirst();
-      case Layer.Existing _,
-          Layer.Partition _,
-          Layer.Raid _,
-          Luks _,
-          Layer.Lvm _,
-          Layer.FileSystem _,
-          Layer.Top _ ->
+      case Drbd resource -> resource.pair().map(near -> layer(near.lower())).orElse(layer);
+      case GlusterMount _ -> lowerLayers(layer).getFirst();
+      case ExistingLayer _, Partition _, Raid _, Luks _, LvmLayer _, FileSystem _, TopLayer _ ->
           layer;
     };
   }
 
   /** Whether these two nodes are different ends of the resource. */
-  public boolean replicates(Layer.Drbd resource, NodeName one, NodeName other) {
+  public boolean replicates(Drbd resource, NodeName one, NodeName other) {
     List<NodeName> nodes = nodesOf(resource);
     List<NodeName> pair =
         resource.pair().map(near -> nodesOf(layer(near.lower()))).orElse(List.of(one));
@@ -553,10 +547,10 @@ public final class Cluster {
   /** All of the layer's references to other layers. */
   private static List<Below> named(Layer layer) {
     List<Below> named = new ArrayList<>(List.of(layer.over(), layer.beside()));
-    if (layer instanceof Layer.LogicalVolume volume) {
+    if (layer instanceof LogicalVolume volume) {
       volume.on().ifPresent(named::add);
       volume.cache().map(Cache::on).ifPresent(named::add);
-    } else if (layer instanceof Layer.ThinPool pool) {
+    } else if (layer instanceof ThinPool pool) {
       pool.on().ifPresent(named::add);
     }
     return named;

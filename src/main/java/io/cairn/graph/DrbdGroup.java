@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  *
  * @param members in the order of the file, which is the order of their promotion
  */
-public record DrbdGroup(List<Layer.Drbd> members) {
+public record DrbdGroup(List<Drbd> members) {
   public DrbdGroup {
     members = List.copyOf(members);
   }
@@ -30,16 +30,16 @@ public record DrbdGroup(List<Layer.Drbd> members) {
     return members.size() > 1;
   }
 
-  public Layer.Drbd first() {
+  public Drbd first() {
     return members.getFirst();
   }
 
-  public Layer.Drbd last() {
+  public Drbd last() {
     return members.getLast();
   }
 
   /** The member that is promoted directly before that one; empty for the first. */
-  public Optional<Layer.Drbd> before(Layer.Drbd member) {
+  public Optional<Drbd> before(Drbd member) {
     int index = members.indexOf(member);
     return index < 1 ? Optional.empty() : Optional.of(members.get(index - 1));
   }
@@ -63,23 +63,22 @@ public record DrbdGroup(List<Layer.Drbd> members) {
 
   /** The groups with several members, by the name of each member. */
   static Map<LayerName, DrbdGroup> byMember(Collection<Layer> layers, Stacking stacking) {
-    List<Set<Layer.Drbd>> needed =
+    List<Set<Drbd>> needed =
         layers.stream()
-            .filter(Layer.Service.class::isInstance)
+            .filter(Service.class::isInstance)
             .map(service -> resourcesBelow(service, stacking))
             .filter(resources -> resources.size() > 1)
             .toList();
     Map<LayerName, DrbdGroup> groups = new HashMap<>();
-    for (Set<Layer.Drbd> members : unite(needed)) {
+    for (Set<Drbd> members : unite(needed)) {
       DrbdGroup group =
-          new DrbdGroup(
-              layers.stream().filter(members::contains).map(Layer.Drbd.class::cast).toList());
+          new DrbdGroup(layers.stream().filter(members::contains).map(Drbd.class::cast).toList());
       members.forEach(member -> groups.put(member.name(), group));
     }
     return groups;
   }
 
-  private static Set<Layer.Drbd> resourcesBelow(Layer service, Stacking stacking) {
+  private static Set<Drbd> resourcesBelow(Layer service, Stacking stacking) {
     return Stacking.lower(service).stream()
         .flatMap(lower -> stacking.mobility(lower).resource().stream())
         .collect(Collectors.toSet());

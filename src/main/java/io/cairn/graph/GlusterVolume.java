@@ -25,7 +25,7 @@ public record GlusterVolume(
     boolean isEncrypted,
     List<NodeName> clients,
     Optional<NetworkName> network)
-    implements Layer.Gluster {
+    implements GlusterLayer {
   public GlusterVolume {
     clients = List.copyOf(clients);
   }

@@ -78,16 +78,16 @@ public final class KnownSizes {
 
   private Optional<Size> size(Layer layer) {
     return switch (layer) {
-      case Layer.Partition partition -> partition.size();
-      case Layer.Raid raid -> all(layer).map(members -> raid.level().capacity(members));
+      case Partition partition -> partition.size();
+      case Raid raid -> all(layer).map(members -> raid.level().capacity(members));
       // the file does not tell how much of an existing group is free
-      case Layer.VolumeGroup group -> group.isExisting() ? Optional.empty() : group(group);
-      case Layer.LogicalVolume volume -> volume(volume, volume.size());
-      case Layer.ThinPool pool -> volume(pool, pool.size());
-      case Layer.ThinVolume volume -> Optional.of(Extents.holding(volume.size()).size());
+      case VolumeGroup group -> group.isExisting() ? Optional.empty() : group(group);
+      case LogicalVolume volume -> volume(volume, volume.size());
+      case ThinPool pool -> volume(pool, pool.size());
+      case ThinVolume volume -> Optional.of(Extents.holding(volume.size()).size());
       case Luks _ -> all(layer).map(List::getFirst).map(Luks::usable);
-      case Layer.Drbd _, Layer.FileSystem _ -> all(layer).map(List::getFirst);
-      case Layer.Existing _, Layer.Top _ -> Optional.empty();
+      case Drbd _, FileSystem _ -> all(layer).map(List::getFirst);
+      case ExistingLayer _, TopLayer _ -> Optional.empty();
     };
   }
 
@@ -100,7 +100,7 @@ public final class KnownSizes {
         : Optional.of(Collections.unmodifiableList(found));
   }
 
-  private Optional<Size> group(Layer.VolumeGroup group) {
+  private Optional<Size> group(VolumeGroup group) {
     Optional<Extents> total =
         all(group)
             .map(

@@ -29,26 +29,20 @@ public final class LayerTraits {
   static boolean passesSizeThrough(Layer layer) {
     return switch (layer) {
       // the size also depends on the other members, or on the peer
-      case Layer.Raid _, Layer.Drbd _ -> false;
+      case Raid _, Drbd _ -> false;
       case Luks _ -> true;
       // these have a size of their own
-      case Layer.Existing _, Layer.Partition _, Layer.Lvm _ -> false;
+      case ExistingLayer _, Partition _, LvmLayer _ -> false;
       // these provide no device
-      case Layer.FileSystem _, Layer.Top _ -> false;
+      case FileSystem _, TopLayer _ -> false;
     };
   }
 
   /** Whether the layer must be told before the end of its backing device moves. */
   public static boolean keepsMetadataAtEnd(Layer layer) {
     return switch (layer) {
-      case Layer.Drbd _ -> true;
-      case Layer.Existing _,
-          Layer.Partition _,
-          Layer.Raid _,
-          Luks _,
-          Layer.Lvm _,
-          Layer.FileSystem _,
-          Layer.Top _ ->
+      case Drbd _ -> true;
+      case ExistingLayer _, Partition _, Raid _, Luks _, LvmLayer _, FileSystem _, TopLayer _ ->
           false;
     };
   }
@@ -56,14 +50,8 @@ public final class LayerTraits {
   /** Whether the layer's backing devices must have the same size on all its nodes. */
   public static boolean needsEqualBackings(Layer layer) {
     return switch (layer) {
-      case Layer.Drbd _ -> true;
-      case Layer.Existing _,
-          Layer.Partition _,
-          Layer.Raid _,
-          Luks _,
-          Layer.Lvm _,
-          Layer.FileSystem _,
-          Layer.Top _ ->
+      case Drbd _ -> true;
+      case ExistingLayer _, Partition _, Raid _, Luks _, LvmLayer _, FileSystem _, TopLayer _ ->
           false;
     };
   }
@@ -74,10 +62,9 @@ public final class LayerTraits {
    */
   public static boolean mayHoldForeignData(Layer layer) {
     return switch (layer) {
-      case Layer.Existing _, Layer.Partition _ -> true;
-      case Layer.VolumeGroup group -> group.isExisting();
-      case Layer.Raid _, Luks _, Layer.InGroup _, Layer.Drbd _, Layer.FileSystem _, Layer.Top _ ->
-          false;
+      case ExistingLayer _, Partition _ -> true;
+      case VolumeGroup group -> group.isExisting();
+      case Raid _, Luks _, InVolumeGroup _, Drbd _, FileSystem _, TopLayer _ -> false;
     };
   }
 
@@ -87,42 +74,37 @@ public final class LayerTraits {
    */
   public static BackupData backupData(Layer layer) {
     return switch (layer) {
-      case Layer.FileSystem _ -> BackupData.FILES;
-      case Layer.GlusterMount _ -> BackupData.NETWORK_FILES;
-      case Layer.Machine _ -> BackupData.BOOT_DISK;
-      case Layer.Volume _, Layer.Drbd _, Luks _ -> BackupData.BLOCKS;
-      case Layer.Existing _,
-          Layer.Partition _,
-          Layer.Raid _,
-          Layer.VolumeGroup _,
-          Layer.ThinPool _ ->
-          BackupData.NONE;
+      case FileSystem _ -> BackupData.FILES;
+      case GlusterMount _ -> BackupData.NETWORK_FILES;
+      case VirtualMachine _ -> BackupData.BOOT_DISK;
+      case Volume _, Drbd _, Luks _ -> BackupData.BLOCKS;
+      case ExistingLayer _, Partition _, Raid _, VolumeGroup _, ThinPool _ -> BackupData.NONE;
       // their data is backed up with the layers below
-      case Layer.Lxc _, Layer.Service _, ComposeApp _, Layer.Export _, Timer _ -> BackupData.NONE;
+      case Lxc _, Service _, ComposeApp _, Export _, Timer _ -> BackupData.NONE;
       // its files are backed up through its mount
       case GlusterVolume _ -> BackupData.NONE;
-      case Layer.Address _ -> BackupData.NONE;
+      case Vip _ -> BackupData.NONE;
     };
   }
 
   /** Whether the device below the layer still needs a backup of its blocks. */
   public static boolean leavesBackupToDevice(Layer layer) {
     return switch (layer) {
-      case Layer.Address _, Layer.Export _ -> true;
-      case Layer.Existing _,
-          Layer.Partition _,
-          Layer.Raid _,
+      case Vip _, Export _ -> true;
+      case ExistingLayer _,
+          Partition _,
+          Raid _,
           Luks _,
-          Layer.Lvm _,
-          Layer.Drbd _,
-          Layer.FileSystem _,
-          Layer.Lxc _,
-          Layer.Machine _,
-          Layer.Service _,
+          LvmLayer _,
+          Drbd _,
+          FileSystem _,
+          Lxc _,
+          VirtualMachine _,
+          Service _,
           ComposeApp _,
           Timer _,
           GlusterVolume _,
-          Layer.GlusterMount _ ->
+          GlusterMount _ ->
           false;
     };
   }
@@ -130,15 +112,9 @@ public final class LayerTraits {
   /** Where the layer is mounted; empty unless it is a file system. */
   public static Optional<String> mountPoint(Layer layer) {
     return switch (layer) {
-      case Layer.FileSystem files -> Optional.of(files.mount());
-      case Layer.GlusterMount gluster -> Optional.of(gluster.mount());
-      case Layer.Existing _,
-          Layer.Partition _,
-          Layer.Raid _,
-          Luks _,
-          Layer.Lvm _,
-          Layer.Drbd _,
-          Layer.Top _ ->
+      case FileSystem files -> Optional.of(files.mount());
+      case GlusterMount gluster -> Optional.of(gluster.mount());
+      case ExistingLayer _, Partition _, Raid _, Luks _, LvmLayer _, Drbd _, TopLayer _ ->
           Optional.empty();
     };
   }

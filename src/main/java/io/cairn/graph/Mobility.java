@@ -14,17 +14,17 @@ public sealed interface Mobility {
    *
    * @param base for a service over several resources, one member of their {@link DrbdGroup}
    */
-  record MovesWith(Layer.Drbd base) implements Mobility {}
+  record MovesWith(Drbd base) implements Mobility {}
 
   /**
    * A shared layer: active on several nodes at once, with the same data.
    *
    * @param base the resource that holds the data; empty for GlusterFS, and without storage
    */
-  record Shared(Optional<Layer.Drbd> base) implements Mobility {}
+  record Shared(Optional<Drbd> base) implements Mobility {}
 
   /** The DRBD resource that the layer is or depends on. */
-  default Optional<Layer.Drbd> resource() {
+  default Optional<Drbd> resource() {
     return switch (this) {
       case Fixed _ -> Optional.empty();
       case MovesWith(var base) -> Optional.of(base);
@@ -39,16 +39,10 @@ public sealed interface Mobility {
    */
   static Mobility of(Layer layer, List<Mobility> lower) {
     return switch (layer) {
-      case Layer.Drbd drbd -> drbd.isShared() ? new Shared(Optional.of(drbd)) : new MovesWith(drbd);
-      case Layer.Gluster _ -> new Shared(Optional.empty());
-      case Layer.Service _ when lower.isEmpty() -> new Shared(Optional.empty());
-      case Layer.Existing _,
-          Layer.Partition _,
-          Layer.Raid _,
-          Luks _,
-          Layer.Lvm _,
-          Layer.FileSystem _,
-          Layer.Top _ ->
+      case Drbd drbd -> drbd.isShared() ? new Shared(Optional.of(drbd)) : new MovesWith(drbd);
+      case GlusterLayer _ -> new Shared(Optional.empty());
+      case Service _ when lower.isEmpty() -> new Shared(Optional.empty());
+      case ExistingLayer _, Partition _, Raid _, Luks _, LvmLayer _, FileSystem _, TopLayer _ ->
           lower.stream().max(Comparator.comparing(Mobility::bonds)).orElseGet(Fixed::new);
     };
   }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param every empty only for a {@link Packaged} job that keeps its own schedule
  */
 public record Timer(LayerName name, Below over, Job job, Optional<BackupSchedule> every)
-    implements Layer.Top {
+    implements TopLayer {
   /** What runs at a due time. */
   public sealed interface Job {}
 

@@ -79,16 +79,16 @@ public record VgLayout(Extents total, SequencedMap<LayerName, Part> parts, Exten
   private static SequencedMap<LayerName, Part> divided(Extents rest, Collection<Layer> declared) {
     SequencedMap<LayerName, Part> parts = new LinkedHashMap<>();
     for (Layer layer : declared) {
-      if (layer instanceof Layer.LogicalVolume volume) {
+      if (layer instanceof LogicalVolume volume) {
         parts.put(volume.name(), part(volume, rest));
-      } else if (layer instanceof Layer.ThinPool pool) {
+      } else if (layer instanceof ThinPool pool) {
         parts.put(pool.name(), part(pool, rest));
       }
     }
     return parts;
   }
 
-  private static Part part(Layer.LogicalVolume volume, Extents rest) {
+  private static Part part(LogicalVolume volume, Extents rest) {
     Extents data = extents(volume.size(), rest);
     return volume
         .cache()
@@ -106,7 +106,7 @@ public record VgLayout(Extents total, SequencedMap<LayerName, Part> parts, Exten
     };
   }
 
-  private static Part part(Layer.ThinPool pool, Extents rest) {
+  private static Part part(ThinPool pool, Extents rest) {
     Extents size = extents(pool.size(), rest);
     Extents metadata = Extents.holding(pool.metadata().orElseGet(() -> metadata(pool, size)));
     Extents data =
@@ -119,7 +119,7 @@ public record VgLayout(Extents total, SequencedMap<LayerName, Part> parts, Exten
     return new Part(data, isNothing ? Extents.NONE : metadata, Extents.NONE, Extents.NONE);
   }
 
-  private static Size metadata(Layer.ThinPool pool, Extents size) {
+  private static Size metadata(ThinPool pool, Extents size) {
     Size chunk = pool.chunk().orElseGet(() -> PoolMetadata.chunkOf(size.size()));
     return PoolMetadata.ofThinPool(size.size(), chunk);
   }

@@ -8,7 +8,7 @@ import java.util.Optional;
  * The disks of a VM, as its {@code over} lists them. The first is the boot disk, which gets the
  * image. Each further disk is a logical volume, whose content belongs to the guest.
  */
-public record VmDisks(Layer.Machine vm, Cluster cluster) {
+public record VmDisks(VirtualMachine vm, Cluster cluster) {
   /** The boot disk on that node, or the file system that holds its file. */
   public Below.Backing boot(NodeName node) {
     return cluster.allBelow(vm, node).getFirst();
@@ -21,7 +21,7 @@ public record VmDisks(Layer.Machine vm, Cluster cluster) {
 
   /** The further disks of the layer; none unless it is a VM. */
   public static List<Layer> further(Layer layer, Cluster cluster) {
-    return layer instanceof Layer.Machine && layer.over() instanceof Below.Several
+    return layer instanceof VirtualMachine && layer.over() instanceof Below.Several
         ? cluster.lowerLayers(layer).stream().skip(1).toList()
         : List.of();
   }

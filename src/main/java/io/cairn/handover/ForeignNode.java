@@ -7,7 +7,7 @@ import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.proposal.foreign.CibPrimitive;
 import io.cairn.proposal.foreign.ForeignCib;
@@ -87,7 +87,7 @@ record ForeignNode(NodeName name, ForeignServer server) {
     return facts().reply(STATE.name()).stream().flatMap(reply -> reply.out().lines());
   }
 
-  boolean hasForeignFile(Layer.Drbd resource) {
+  boolean hasForeignFile(Drbd resource) {
     return new DrbdFacts(facts())
         .files().stream()
             .anyMatch(file -> !file.isOurs() && file.resources().contains(resource.name().text()));
@@ -102,7 +102,7 @@ record ForeignNode(NodeName name, ForeignServer server) {
                     || state.connection() == ConnectionState.WF_CONNECTION);
   }
 
-  boolean freezesWithoutPeer(Layer.Drbd resource) {
+  boolean freezesWithoutPeer(Drbd resource) {
     return Optional.ofNullable(server.drbd().resources().get(resource.name().text()))
         .filter(it -> server.state(it).isPresent())
         .flatMap(it -> it.option("fencing"))

@@ -11,7 +11,7 @@ import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public final class HandOverEngine implements HandOver {
       return false;
     }
     List<ForeignNode> nodes = ForeignNode.all(context);
-    List<Layer.Drbd> resources = DeclaredResources.all(context.cluster());
+    List<Drbd> resources = DeclaredResources.all(context.cluster());
     return nodes.stream().noneMatch(node -> node.has(ForeignNode.DONE))
         && nodes.stream()
             .anyMatch(

@@ -13,7 +13,9 @@ import io.cairn.engine.step.Step;
 import io.cairn.engine.step.StepRole;
 import io.cairn.engine.step.Subject;
 import io.cairn.engine.systemd.Units;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Failover;
 import io.cairn.shell.Shell;
@@ -50,7 +52,7 @@ record HandOverPlanner(Context context) {
                     first.contains(step)
                         ? step.also(Set.of(), Set.of(INSTALLED, APPLIED))
                         : ordered(step)));
-    for (Layer.Drbd resource : DeclaredResources.all(context.cluster())) {
+    for (Drbd resource : DeclaredResources.all(context.cluster())) {
       context.activeOn(resource).forEach(node -> steps.add(startUnits(resource, node)));
     }
     nodes.stream().filter(ForeignNode::runsForeignPacemaker).forEach(it -> steps.add(stop(it)));
@@ -131,7 +133,7 @@ record HandOverPlanner(Context context) {
     return step.also(needs, provides);
   }
 
-  private Step startUnits(Layer.Drbd resource, NodeName node) {
+  private Step startUnits(Drbd resource, NodeName node) {
     Step.Builder step =
         Step.layer(resource.name(), "start-units", node)
             .says(
@@ -142,7 +144,7 @@ record HandOverPlanner(Context context) {
             .runs(Command.exec("systemctl", "start", "--", Units.target(resource.name())));
     for (Layer layer : context.cluster().movingWith(resource)) {
       Units.active(layer, context.cluster()).map(HandOverPlanner::isActive).ifPresent(step::check);
-      if (layer instanceof Layer.Address address) {
+      if (layer instanceof Vip address) {
         step.runs(dropPreviousPrefix(address));
       }
     }
@@ -154,7 +156,7 @@ record HandOverPlanner(Context context) {
   }
 
   /** The unit has added the address beside the agent's, so connections stay open. */
-  private static Command dropPreviousPrefix(Layer.Address layer) {
+  private static Command dropPreviousPrefix(Vip layer) {
     return Command.script(
         """
         if ip -oneline address show to %1$s | grep -q -F ' %2$s '; then

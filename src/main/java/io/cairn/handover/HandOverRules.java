@@ -13,7 +13,8 @@ import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.step.Subject;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.policy.Failover;
@@ -137,7 +138,7 @@ record HandOverRules(Context context) {
     return findings;
   }
 
-  private List<Finding> resource(Layer.Drbd declared, ForeignNode node) {
+  private List<Finding> resource(Drbd declared, ForeignNode node) {
     DrbdConf.Resource resource = node.server().drbd().resources().get(declared.name().text());
     DrbdConf.Replica replica =
         resource == null ? null : resource.replicas().get(node.name().text());
@@ -191,7 +192,7 @@ record HandOverRules(Context context) {
   }
 
   private static Optional<String> unsupported(
-      Layer.Drbd declared, DrbdConf.Resource resource, DrbdConf.Replica replica) {
+      Drbd declared, DrbdConf.Resource resource, DrbdConf.Replica replica) {
     if (declared.pair().isPresent() || resource.stacked().isPresent()) {
       return Optional.of("a stacked resource");
     }
@@ -236,7 +237,8 @@ record HandOverRules(Context context) {
               "an IPv6 address with another prefix length than in the file",
               "Give the agent the network's prefix length, as cidr_netmask."));
     }
-    return resource instanceof ManagedResource.Service service && !isReplaceable(primitive, service)
+    return resource instanceof ManagedResource.SystemService service
+            && !isReplaceable(primitive, service)
         ? Optional.of(
             refusal(
                 where,
@@ -250,14 +252,15 @@ record HandOverRules(Context context) {
     return context.cluster().layers().values().stream()
         .anyMatch(
             layer ->
-                layer instanceof Layer.Address declared
+                layer instanceof Vip declared
                     && ip.isDescribedBy(layer)
                     && !declared.address().address().isIpv4()
                     && ip.prefix().filter(it -> it != declared.address().prefix()).isPresent());
   }
 
   /** The agents pgsql and mysql have defaults of their own. */
-  private static boolean isReplaceable(CibPrimitive primitive, ManagedResource.Service service) {
+  private static boolean isReplaceable(
+      CibPrimitive primitive, ManagedResource.SystemService service) {
     return primitive.type().equals("pgsql")
         ? PgsqlAgent.of(primitive).isPresent()
         : !(service.hasSettings() || (primitive.standard() + primitive.type()).equals("ocfmysql"));

@@ -6,7 +6,11 @@ import io.cairn.engine.lvm.plan.LvmTags;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
+import io.cairn.graph.Vip;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.NodeName;
 import io.cairn.proposal.foreign.CibPrimitive;
 import io.cairn.proposal.foreign.ManagedResource;
@@ -33,7 +37,7 @@ record KeptConfiguration(Context context, ForeignNode node) {
     // also the sockets, timers and instances of a service
     Stream<String> units =
         cluster.bottomUpOn(node.name()).stream()
-            .filter(layer -> layer instanceof Layer.Service || layer instanceof Layer.FileSystem)
+            .filter(layer -> layer instanceof Service || layer instanceof FileSystem)
             .flatMap(layer -> Units.active(layer, cluster).stream())
             .map(unit -> unit.replace("\\", "\\\\").replaceFirst("\\.service$", "[.@]*"));
     return Command.script(
@@ -54,20 +58,20 @@ record KeptConfiguration(Context context, ForeignNode node) {
   }
 
   private static String identity(Layer layer) {
-    if (layer instanceof Layer.FileSystem fileSystem) {
+    if (layer instanceof FileSystem fileSystem) {
       return " at " + fileSystem.mount();
     }
-    if (layer instanceof Layer.Address address) {
+    if (layer instanceof Vip address) {
       return " with " + address.address();
     }
-    return layer instanceof Layer.Service service ? " as " + service.unit() : "";
+    return layer instanceof Service service ? " as " + service.unit() : "";
   }
 
   /** The primary may be another node by then, so each line first looks for its object. */
   private String undo() {
     List<String> lines = new ArrayList<>(List.of("set -eu"));
     for (Layer layer : context.cluster().bottomUpOn(node.name())) {
-      if (layer instanceof Layer.FileSystem fileSystem) {
+      if (layer instanceof FileSystem fileSystem) {
         context.activeOn(layer).stream()
             .flatMap(active -> AdoptedFileSystem.of(fileSystem, active, context).stream())
             .limit(1)
@@ -79,13 +83,13 @@ record KeptConfiguration(Context context, ForeignNode node) {
                                 Shell.quote(fileSystem.mount()),
                                 it.relabel(it.previousLabel()).toShell())));
         lines.add(mountPoint(fileSystem, "-i"));
-      } else if (layer instanceof Layer.VolumeGroup group) {
+      } else if (layer instanceof VolumeGroup group) {
         NodeName seenOn =
             context.cluster().mobility(layer).resource().isPresent()
                 ? context.activeOn(layer).getFirst()
                 : node.name();
         new LvmTags(group, seenOn, context).undo().ifPresent(lines::add);
-      } else if (layer instanceof Layer.Address address) {
+      } else if (layer instanceof Vip address) {
         previousPrefix(address).ifPresent(lines::add);
       }
     }
@@ -93,7 +97,7 @@ record KeptConfiguration(Context context, ForeignNode node) {
   }
 
   /** Shell that changes an attribute of the directory, even while a mount hides it. */
-  static String mountPoint(Layer.FileSystem layer, String attribute) {
+  static String mountPoint(FileSystem layer, String attribute) {
     return Shell.join(
         List.of(
             "unshare",
@@ -108,7 +112,7 @@ record KeptConfiguration(Context context, ForeignNode node) {
   }
 
   /** IPaddr2 looks for the address with its own prefix length. */
-  private Optional<String> previousPrefix(Layer.Address layer) {
+  private Optional<String> previousPrefix(Vip layer) {
     return node.primitives().stream()
         .map(CibPrimitive::resource)
         .filter(resource -> resource.isDescribedBy(layer))

@@ -4,7 +4,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.export.DeclaredNfs;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Export;
 import io.cairn.graph.Share;
 import io.cairn.proposal.foreign.CibPrimitive;
 import io.cairn.proposal.foreign.ForeignCib;
@@ -61,7 +61,7 @@ record NfsRules(Cluster cluster, DeclaredNfs declared, ForeignCib cib) {
   }
 
   private boolean isAlike(
-      ManagedResource.NfsExport agent, ManagedResource.FloatingIp address, Layer.Export layer) {
+      ManagedResource.NfsExport agent, ManagedResource.FloatingIp address, Export layer) {
     return layer.share() instanceof Share.Nfs share
         && declared.directory(layer).equals(agent.directory())
         && share.clients().containsAll(agent.clients())

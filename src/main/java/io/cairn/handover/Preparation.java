@@ -12,7 +12,11 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.HandOverCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.policy.Failover;
 import io.cairn.proposal.foreign.CibPrimitive;
@@ -49,14 +53,14 @@ record Preparation(Context context, ForeignNode node) {
   List<Step> steps() {
     List<Step.Builder> changes = new ArrayList<>();
     for (Layer layer : context.cluster().bottomUpOn(node.name())) {
-      if (layer instanceof Layer.FileSystem fileSystem) {
+      if (layer instanceof FileSystem fileSystem) {
         retireFstabLine(fileSystem).ifPresent(changes::add);
         AdoptedFileSystem.of(fileSystem, node.name(), context)
             .map(this::label)
             .ifPresent(changes::add);
-      } else if (layer instanceof Layer.VolumeGroup group && isActive(layer)) {
+      } else if (layer instanceof VolumeGroup group && isActive(layer)) {
         new LvmTags(group, node.name(), context).step().ifPresent(changes::add);
-      } else if (layer instanceof Layer.Service service && isActive(layer) && hasItsData(service)) {
+      } else if (layer instanceof Service service && isActive(layer) && hasItsData(service)) {
         agent(service).map(agent -> restart(service, agent)).ifPresent(changes::add);
         container(service).map(container -> restart(service, container)).ifPresent(changes::add);
       }
@@ -93,9 +97,9 @@ record Preparation(Context context, ForeignNode node) {
         .flatMap(primitive -> PgsqlAgent.of(primitive).stream())
         .forEach(agent -> step.guard(agent.isStartedByUnit()));
     for (Layer layer : context.cluster().bottomUpOn(node.name())) {
-      if (layer instanceof Layer.Service service && service.unit().startsWith("lxc@")) {
+      if (layer instanceof Service service && service.unit().startsWith("lxc@")) {
         step.guard(knowsContainer(service));
-      } else if (layer instanceof Layer.VolumeGroup && isReplicated(layer)) {
+      } else if (layer instanceof VolumeGroup && isReplicated(layer)) {
         step.guard(NO_VOLUME_LIST).guard(hasNoSystemId(layer.name()));
       }
     }
@@ -120,13 +124,12 @@ record Preparation(Context context, ForeignNode node) {
   }
 
   /** The configuration is either on each node, or on replicated storage. */
-  private Guard knowsContainer(Layer.Service service) {
+  private Guard knowsContainer(Service service) {
     String config = service.unit().replaceFirst("lxc@(.*)\\.service", "/var/lib/lxc/$1/config");
     String replicated =
         context.cluster().bottomUpOn(node.name()).stream()
             .filter(this::isReplicated)
-            .flatMap(
-                layer -> layer instanceof Layer.FileSystem it ? Stream.of(it.mount()) : Stream.of())
+            .flatMap(layer -> layer instanceof FileSystem it ? Stream.of(it.mount()) : Stream.of())
             .map(mount -> Shell.quote(mount) + "/* | ")
             .collect(Collectors.joining());
     return Guard.that(
@@ -149,7 +152,7 @@ record Preparation(Context context, ForeignNode node) {
   }
 
   /** Without a fence-peer handler, that policy would suspend I/O for good (drbd_nl.c). */
-  private Step.Builder endFencing(Layer.Drbd resource) {
+  private Step.Builder endFencing(Drbd resource) {
     return Step.layer(resource.name(), "end-fencing", node.name())
         .says("Turn off DRBD's fencing policy", "manual failover has no fence-peer handler")
         .runs(
@@ -158,7 +161,7 @@ record Preparation(Context context, ForeignNode node) {
                     .formatted(resource.name())));
   }
 
-  private Optional<Step.Builder> retireFstabLine(Layer.FileSystem layer) {
+  private Optional<Step.Builder> retireFstabLine(FileSystem layer) {
     return node.server().fstab().stream()
         .filter(entry -> entry.directory().replaceFirst("/+$", "").equals(layer.mount()))
         .findFirst()
@@ -183,7 +186,7 @@ record Preparation(Context context, ForeignNode node) {
   }
 
   /** The resource that may have started the service without systemd. */
-  private Optional<CibPrimitive> agent(Layer.Service service) {
+  private Optional<CibPrimitive> agent(Service service) {
     return node.primitives().stream()
         .filter(primitive -> node.runsForeignPacemaker() && primitive.standard().equals("ocf"))
         .filter(primitive -> primitive.resource().isDescribedBy(service))
@@ -191,7 +194,7 @@ record Preparation(Context context, ForeignNode node) {
   }
 
   // an umbrella unit such as postgresql.service may be active without its members
-  private Step.Builder restart(Layer.Service service, CibPrimitive agent) {
+  private Step.Builder restart(Service service, CibPrimitive agent) {
     return restart(service, "the agent " + agent.type() + " started it without systemd")
         .runs(
             Command.script(
@@ -209,20 +212,20 @@ record Preparation(Context context, ForeignNode node) {
   }
 
   /** The service's container, if lxc-start(1) started it without its unit. */
-  private Optional<GuestDisk> container(Layer.Service service) {
+  private Optional<GuestDisk> container(Service service) {
     return node.server().guestDisks().stream()
         .filter(disk -> disk.state() == GuestDisk.State.RUNNING && disk.isDescribedBy(service))
         .findFirst();
   }
 
-  private Step.Builder restart(Layer.Service service, GuestDisk container) {
+  private Step.Builder restart(Service service, GuestDisk container) {
     return restart(service, "the container was started without systemd")
         .runs(
             Command.exec("lxc-stop", "--name", container.guest()),
             Command.exec("systemctl", "start", "--", service.unit()));
   }
 
-  private Step.Builder restart(Layer.Service service, String why) {
+  private Step.Builder restart(Service service, String why) {
     Step.Builder step =
         Step.layer(service.name(), "restart", node.name())
             .says("Restart " + service.name() + " once, as " + service.unit(), why)
@@ -236,13 +239,13 @@ record Preparation(Context context, ForeignNode node) {
   /**
    * False after a reboot during the hand-over: the service then starts as usual, after its data.
    */
-  private boolean hasItsData(Layer.Service service) {
+  private boolean hasItsData(Service service) {
     return data(service).allMatch(it -> node.facts().mounts().at(it.mount()).isPresent());
   }
 
-  private Stream<Layer.FileSystem> data(Layer.Service service) {
+  private Stream<FileSystem> data(Service service) {
     return context.cluster().mobility(service).resource().stream()
         .flatMap(resource -> context.cluster().movingWith(resource).stream())
-        .flatMap(layer -> layer instanceof Layer.FileSystem it ? Stream.of(it) : Stream.of());
+        .flatMap(layer -> layer instanceof FileSystem it ? Stream.of(it) : Stream.of());
   }
 }

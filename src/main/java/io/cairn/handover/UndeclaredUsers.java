@@ -4,7 +4,11 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.engine.lvm.state.VgLayers;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.proposal.foreign.DrbdConf;
 import io.cairn.proposal.foreign.ForeignCluster;
 import io.cairn.proposal.foreign.GuestDisk;
@@ -16,8 +20,7 @@ import java.util.stream.Stream;
 record UndeclaredUsers(Context context, ForeignNode node) {
   List<Finding> findings() {
     ForeignCluster alone = new ForeignCluster(List.of(node.server()));
-    return Stream.of(
-            layers(Layer.VolumeGroup.class).flatMap(this::volumes), mounts(alone), guests(alone))
+    return Stream.of(layers(VolumeGroup.class).flatMap(this::volumes), mounts(alone), guests(alone))
         .flatMap(it -> it)
         .distinct()
         .toList();
@@ -31,12 +34,11 @@ record UndeclaredUsers(Context context, ForeignNode node) {
 
   private boolean isDeclared(Optional<DrbdConf.Resource> resource) {
     return resource.stream()
-        .anyMatch(
-            it -> layers(Layer.Drbd.class).anyMatch(drbd -> drbd.name().text().equals(it.name())));
+        .anyMatch(it -> layers(Drbd.class).anyMatch(drbd -> drbd.name().text().equals(it.name())));
   }
 
   /** Cairn turns autoactivation off for its own groups, so a root volume would not come up. */
-  private Stream<Finding> volumes(Layer.VolumeGroup group) {
+  private Stream<Finding> volumes(VolumeGroup group) {
     if (group.isExisting() || context.cluster().mobility(group).resource().isPresent()) {
       return Stream.empty();
     }
@@ -61,8 +63,7 @@ record UndeclaredUsers(Context context, ForeignNode node) {
         .filter(mount -> isDeclared(alone.resourceBelow(mount.source())))
         .filter(mount -> !(bindsRecords && mount.target().equals(NfsHandOver.RECORDS)))
         .filter(
-            mount ->
-                layers(Layer.FileSystem.class).noneMatch(it -> it.mount().equals(mount.target())))
+            mount -> layers(FileSystem.class).noneMatch(it -> it.mount().equals(mount.target())))
         .map(
             mount ->
                 HandOverRules.refusal(
@@ -86,7 +87,7 @@ record UndeclaredUsers(Context context, ForeignNode node) {
               "autostart, with its data on DRBD",
               "Turn its autostart off: lxc.start.auto = 0, or virsh autostart --disable."));
     }
-    return disk.isRunning() && layers(Layer.Service.class).noneMatch(disk::isDescribedBy)
+    return disk.isRunning() && layers(Service.class).noneMatch(disk::isDescribedBy)
         ? Optional.of(
             HandOverRules.refusal(
                 where,

@@ -9,7 +9,7 @@ import io.cairn.engine.fact.Probe;
 import io.cairn.engine.pacemaker.MaintenanceMode;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Host;
@@ -47,7 +47,7 @@ public final class ClusterConnection {
   private final Watcher watcher;
   private Optional<Context> latest = Optional.empty();
   private boolean mayDowngrade;
-  private final Set<Layer.Drbd> held = new HashSet<>();
+  private final Set<Drbd> held = new HashSet<>();
 
   /** A connection over hosts that it does not close. */
   public ClusterConnection(
@@ -143,7 +143,7 @@ public final class ClusterConnection {
     if (latest.isEmpty()) {
       return Plan.EMPTY;
     }
-    List<Layer.Drbd> more =
+    List<Drbd> more =
         MaintenanceMode.touchedBy(plan.steps(), latest.get()).stream()
             .filter(resource -> !held.contains(resource))
             .toList();

@@ -10,7 +10,11 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -63,14 +67,14 @@ public final class Destroy {
     List<LayerName> missing =
         going.stream()
             .filter(layer -> !covered.contains(layer) && hasLine(layer, cluster))
-            .filter(layer -> !(layer instanceof Layer.Existing))
+            .filter(layer -> !(layer instanceof ExistingLayer))
             .map(Layer::name)
             .toList();
     if (!missing.isEmpty()) {
       return new Feasibility.NotNamed(missing);
     }
     for (Layer layer : going) {
-      if (layer instanceof Layer.Machine vm) {
+      if (layer instanceof VirtualMachine vm) {
         Optional<String> why =
             new DiskListRules(vm, context)
                 .refusalToOverwrite()
@@ -116,7 +120,7 @@ public final class Destroy {
    */
   private static Plan destruction(Layer layer, List<Layer> remaining, Context context) {
     List<Step> steps = context.engines().of(layer).destroy(layer, context);
-    if (layer instanceof Layer.Drbd resource) {
+    if (layer instanceof Drbd resource) {
       return Plan.of(steps).then(Plan.of(CibRemoval.of(resource, context).stream().toList()));
     }
     List<Step> unlisting = TargetRemoval.of(layer, remaining, context);
@@ -126,7 +130,7 @@ public final class Destroy {
                 Collectors.partitioningBy(
                     step ->
                         !unlisting.isEmpty()
-                            && layer instanceof Layer.FileSystem
+                            && layer instanceof FileSystem
                             && step.provides()
                                 .contains(Condition.stopped(layer.name(), step.node()))));
     return Plan.of(isEarlier.getOrDefault(true, List.of()))

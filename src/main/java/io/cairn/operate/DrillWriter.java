@@ -3,7 +3,7 @@ package io.cairn.operate;
 import io.cairn.drill.AcknowledgedWrites;
 import io.cairn.drill.DrillResult;
 import io.cairn.engine.Context;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Host;
 import io.cairn.shell.Reply;
@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 final class DrillWriter implements AutoCloseable {
   private static final String RECORDS = "/.cairn-drill";
 
-  private final Layer.FileSystem on;
+  private final FileSystem on;
   private final List<AcknowledgedWrites.Answer> answers = new ArrayList<>();
   private final List<DrillPoller> pollers;
 
@@ -32,7 +32,7 @@ final class DrillWriter implements AutoCloseable {
    *     closes them
    * @param pause the delay after each record
    */
-  DrillWriter(Layer.FileSystem on, List<Host> hosts, Duration pause) {
+  DrillWriter(FileSystem on, List<Host> hosts, Duration pause) {
     this.on = on;
     this.pollers =
         hosts.stream()
@@ -50,34 +50,34 @@ final class DrillWriter implements AutoCloseable {
    * point. They must survive a power failure, and an fsync of one file need not persist another
    * (fsync(2)). The directory may belong to a service's user, so no link in it is followed.
    */
-  static String begin(Layer.FileSystem on, List<NodeName> nodes) {
+  static String begin(FileSystem on, List<NodeName> nodes) {
     return "mountpoint --quiet -- %1$s && for each in %2$s; do rm -f -- \"$each\" && dd if=/dev/null of=\"$each\" conv=excl status=none || exit; done && sync --file-system -- %1$s"
         .formatted(Shell.quote(on.mount()), paths(on, nodes));
   }
 
   /** Shell that prints the record files and removes them. */
-  private static String end(Layer.FileSystem on, List<NodeName> nodes) {
+  private static String end(FileSystem on, List<NodeName> nodes) {
     return "cat -- " + paths(on, nodes) + " && " + forget(on, nodes);
   }
 
   /** Shell that removes the record files. */
-  static String forget(Layer.FileSystem on, List<NodeName> nodes) {
+  static String forget(FileSystem on, List<NodeName> nodes) {
     return "rm -f -- " + paths(on, nodes);
   }
 
-  private static String paths(Layer.FileSystem on, List<NodeName> nodes) {
+  private static String paths(FileSystem on, List<NodeName> nodes) {
     return nodes.stream().map(node -> path(on, node)).collect(Collectors.joining(" "));
   }
 
   // one for each node: two that append to one file at the same time need locks of their own, also
   // on GFS2 (fs/gfs2/file.c, gfs2_file_write_iter)
-  private static String path(Layer.FileSystem on, NodeName node) {
+  private static String path(FileSystem on, NodeName node) {
     return Shell.quote(on.mount() + RECORDS + "-" + node);
   }
 
   // the file exists only where the file system is mounted; one process per record keeps no file
   // open that would block the unmount
-  static String script(Layer.FileSystem on, NodeName node, int round, Duration pause) {
+  static String script(FileSystem on, NodeName node, int round, Duration pause) {
     return Script.of(
             """
         for n in 1 2 3 4 5 6 7 8 9 10; do

@@ -6,7 +6,7 @@ import io.cairn.drill.DrillResult;
 import io.cairn.drill.TakeoverPhases;
 import io.cairn.engine.Context;
 import io.cairn.engine.pacemaker.MaintenanceMode;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Host;
 import io.cairn.plan.Plan;
@@ -45,7 +45,7 @@ public record Drills(
     List<DrillWriter> writers = new ArrayList<>();
     List<DrillClient> requesters = new ArrayList<>();
     try {
-      for (Layer.FileSystem each : drill.fileSystems()) {
+      for (FileSystem each : drill.fileSystems()) {
         site.tell(drill.node(), DrillWriter.begin(each, site.cluster().nodesOf(each)), "");
         writers.add(
             new DrillWriter(

@@ -2,8 +2,8 @@ package io.cairn.operate;
 
 import io.cairn.engine.drbd.state.LastContact;
 import io.cairn.engine.drbd.state.ReplicaHistory;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;
-import io.cairn.graph.Layer;
 import io.cairn.graph.storage.DrbdOptions;
 import java.time.Duration;
 import java.util.Collections;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  *
  * @param contacts without the members for which the log shows no contact
  */
-record GroupContact(DrbdGroup group, Map<Layer.Drbd, LastContact> contacts) {
+record GroupContact(DrbdGroup group, Map<Drbd, LastContact> contacts) {
   // DRBD notices a silent peer within twice ping-int plus ping-timeout: 22 s or 45 s with the
   // settings of DrbdConfig. The rest is a margin for a loaded node.
   private static final Duration SAME_LOSS_LAN = Duration.ofSeconds(30);
@@ -34,8 +34,8 @@ record GroupContact(DrbdGroup group, Map<Layer.Drbd, LastContact> contacts) {
     contacts = Collections.unmodifiableMap(new LinkedHashMap<>(contacts));
   }
 
-  static GroupContact of(DrbdGroup group, Map<Layer.Drbd, ReplicaHistory> histories) {
-    Map<Layer.Drbd, LastContact> contacts = new LinkedHashMap<>();
+  static GroupContact of(DrbdGroup group, Map<Drbd, ReplicaHistory> histories) {
+    Map<Drbd, LastContact> contacts = new LinkedHashMap<>();
     histories.forEach(
         (member, history) ->
             history.lastContact().ifPresent(contact -> contacts.put(member, contact)));

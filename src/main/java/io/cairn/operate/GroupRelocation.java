@@ -2,6 +2,7 @@ package io.cairn.operate;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.LayerState;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
@@ -52,7 +53,7 @@ final class GroupRelocation {
     NodeName to = shifts.getFirst().to();
     List<Layer> upper =
         context.cluster().bottomUp().stream()
-            .filter(layer -> !(layer instanceof Layer.Drbd))
+            .filter(layer -> !(layer instanceof Drbd))
             .filter(layer -> shifts.stream().anyMatch(shift -> shift.layers().contains(layer)))
             .toList();
     Plan plan = ResourceRelocation.stops(context, upper, from);

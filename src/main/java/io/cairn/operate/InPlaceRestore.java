@@ -6,8 +6,12 @@ import io.cairn.engine.StoredBackup;
 import io.cairn.engine.backup.BackupOperations;
 import io.cairn.engine.machine.DiskListRules;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.Export;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Neighbors;
+import io.cairn.graph.Vip;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
@@ -95,7 +99,7 @@ public final class InPlaceRestore {
   private Optional<Feasibility> plan(List<Layer> layers, String id) {
     for (Layer layer : layers) {
       Optional<String> refusal =
-          layer instanceof Layer.Machine vm
+          layer instanceof VirtualMachine vm
               ? new DiskListRules(vm, context).refusalToOverwrite()
               : Optional.empty();
       refusal =
@@ -164,7 +168,7 @@ public final class InPlaceRestore {
     }
     Optional<String> path = context.files(layer);
     if (path.isPresent()
-        && context.cluster().lowerLayers(layer).getFirst() instanceof Layer.FileSystem files) {
+        && context.cluster().lowerLayers(layer).getFirst() instanceof FileSystem files) {
       replace(files, node, id, path);
       uses.add(new Use(layer, node));
       return true;
@@ -172,14 +176,14 @@ public final class InPlaceRestore {
     if (BackupOperations.isOne(layer, context.cluster())) {
       fetches.add(BackupOperations.find(layer, node, id, context));
       changes.add(BackupOperations.write(layer, node, id, context));
-      if (layer instanceof Layer.Machine) {
+      if (layer instanceof VirtualMachine) {
         uses.add(new Use(layer, node));
       }
       VmDisks.userOf(layer, context.cluster())
           .filter(context.cluster().bottomUpOn(node)::contains)
           .ifPresent(vm -> uses.add(new Use(vm, node)));
       Neighbors.in(context.cluster()).consumers(layer).stream()
-          .filter(Layer.Export.class::isInstance)
+          .filter(Export.class::isInstance)
           .flatMap(target -> context.cluster().upFrom(target).stream())
           .forEach(upper -> uses.add(new Use(upper, node)));
       return true;
@@ -194,7 +198,7 @@ public final class InPlaceRestore {
     if (!context.cluster().isShared(files)) {
       return over.map(upper -> new Use(upper, node)).toList();
     }
-    return over.filter(upper -> !(upper instanceof Layer.Address))
+    return over.filter(upper -> !(upper instanceof Vip))
         .flatMap(
             upper ->
                 BackupOperations.users(upper, context).stream().map(user -> new Use(upper, user)))

@@ -10,6 +10,7 @@ import io.cairn.engine.fact.Probe;
 import io.cairn.engine.systemd.MemberUnits;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Timer;
 import io.cairn.graph.name.NodeName;
@@ -108,7 +109,7 @@ public record JournalQuery(Cluster cluster, Optional<Layer> layer, boolean withO
                     each instanceof Timer timer
                         ? Stream.of(timer.unit(), timer.jobUnit())
                         : Units.active(each, cluster).stream(),
-                    each instanceof Layer.Drbd
+                    each instanceof Drbd
                         ? Stream.of(DrbdPaths.upUnit(each.name()), DrbdPaths.bootUnit(each.name()))
                         : Stream.empty()))
         .distinct()
@@ -149,7 +150,7 @@ public record JournalQuery(Cluster cluster, Optional<Layer> layer, boolean withO
   /** The ways in which the agents, the kernel and Pacemaker name a resource of another stack. */
   private List<Pattern> otherResources() {
     return cluster.bottomUp().stream()
-        .filter(each -> each instanceof Layer.Drbd && !isInStack(each))
+        .filter(each -> each instanceof Drbd && !isInStack(each))
         .map(each -> Pattern.quote(each.name().text()))
         .map(
             name -> Pattern.compile("^(drbd )?%1$s[:/]|\\bcairn-%1$s(?![a-z0-9-])".formatted(name)))

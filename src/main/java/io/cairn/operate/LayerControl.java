@@ -11,6 +11,8 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.Guest;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
@@ -26,7 +28,7 @@ import java.util.stream.Stream;
 public record LayerControl(Context context, Layer layer) {
   /** Exports share their units, and storage has no process to stop. */
   public static boolean supports(Layer layer) {
-    return layer instanceof Application || layer instanceof Layer.Guest;
+    return layer instanceof Application || layer instanceof Guest;
   }
 
   private Cluster cluster() {
@@ -48,7 +50,7 @@ public record LayerControl(Context context, Layer layer) {
   }
 
   private List<NodeName> activeNodes(Layer each) {
-    Optional<Layer.Drbd> resource = cluster().mobility(each).resource();
+    Optional<Drbd> resource = cluster().mobility(each).resource();
     return states()
         .nodes(each)
         .filter(context.activeOn(each)::contains)
@@ -169,8 +171,7 @@ public record LayerControl(Context context, Layer layer) {
     return starts(
         activeLayers(node).stream()
             .filter(
-                each ->
-                    !(each instanceof Layer.Guest && GroupRelocation.isInUse(each, node, context)))
+                each -> !(each instanceof Guest && GroupRelocation.isInUse(each, node, context)))
             .toList(),
         node);
   }

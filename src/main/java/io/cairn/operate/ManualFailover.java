@@ -8,6 +8,7 @@ import io.cairn.engine.drbd.state.ReplicationLink;
 import io.cairn.engine.pacemaker.ManualTakeover;
 import io.cairn.engine.pacemaker.WitnessBlock;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Manual;
@@ -43,7 +44,7 @@ public final class ManualFailover {
    * @param dead the nodes that are powered off
    * @param dataLoss the resources whose writes that only the dead nodes have may be discarded
    */
-  public record Word(Set<NodeName> dead, Set<Layer.Drbd> dataLoss) {
+  public record Word(Set<NodeName> dead, Set<Drbd> dataLoss) {
     public Word {
       dead = Set.copyOf(dead);
       dataLoss = Set.copyOf(dataLoss);
@@ -53,7 +54,7 @@ public final class ManualFailover {
      * An implicit lower resource has no name of its own in the file, and a service's name stands
      * for all its resources.
      */
-    boolean givesUp(Layer.Drbd resource, Cluster cluster) {
+    boolean givesUp(Drbd resource, Cluster cluster) {
       return dataLoss.stream()
           .anyMatch(
               one ->
@@ -76,7 +77,7 @@ public final class ManualFailover {
      * @param doubts sentences about findings against the node; none of them prevents a failover
      */
     record Possible(
-        Layer.Drbd base,
+        Drbd base,
         List<NodeName> dead,
         NodeName to,
         List<String> grounds,
@@ -102,7 +103,7 @@ public final class ManualFailover {
     }
 
     /** The result when the resource is already active on that node. */
-    record AlreadyThere(Layer.Drbd base, NodeName node) implements Feasibility {}
+    record AlreadyThere(Drbd base, NodeName node) implements Feasibility {}
 
     /** A refusal for lack of evidence that the other node is dead; the operator can confirm it. */
     record NoProof(NodeName other, List<String> signsOfLife) implements Feasibility {}
@@ -111,7 +112,7 @@ public final class ManualFailover {
   /** Checks whether that node can take over the layer. */
   public static Feasibility plan(
       ClusterConnection site, Context context, Layer layer, NodeName to, Word word) {
-    Optional<Layer.Drbd> found = context.cluster().mobility(layer).resource();
+    Optional<Drbd> found = context.cluster().mobility(layer).resource();
     if (found.isEmpty() || !context.cluster().nodesOf(found.get()).contains(to)) {
       return new Refusal(
           layer.name() + " has no replica on " + to + " that could take over.",
@@ -121,7 +122,7 @@ public final class ManualFailover {
       return new Refusal(
           found.get().name() + " has no peer to take over from.", "To start it: cairn apply");
     }
-    Layer.Drbd base = wanted(context, found.get());
+    Drbd base = wanted(context, found.get());
     if (context.facts(to).isEmpty()) {
       return new Refusal(
           to + " does not answer: " + context.observed().unreachable().get(to),
@@ -196,11 +197,7 @@ public final class ManualFailover {
   }
 
   private static Feasibility missedWrites(
-      Layer.Drbd resource,
-      NodeName to,
-      List<NodeName> dead,
-      ReplicaHistory history,
-      DrbdGroup group) {
+      Drbd resource, NodeName to, List<NodeName> dead, ReplicaHistory history, DrbdGroup group) {
     return new Refusal(
         "the replica of %s on %s is stale: the node's kernel log shows that the resource was in use without it%s, and shows no resync since.%s"
             .formatted(
@@ -254,7 +251,7 @@ public final class ManualFailover {
    * The stacked resource is taken over with its lower resource, unless it is active on the third
    * node.
    */
-  private static Layer.Drbd wanted(Context context, Layer.Drbd base) {
+  private static Drbd wanted(Context context, Drbd base) {
     return context
         .cluster()
         .thirdCopyOf(base)
@@ -293,8 +290,8 @@ public final class ManualFailover {
         grounds.add("you say that " + whose + " is dead");
       }
     }
-    List<Layer.Drbd> resources = takeovers.stream().map(ResourceTakeover::resource).toList();
-    List<Layer.Drbd> promoted =
+    List<Drbd> resources = takeovers.stream().map(ResourceTakeover::resource).toList();
+    List<Drbd> promoted =
         takeovers.stream()
             .filter(each -> !each.isSuspended(context))
             .map(ResourceTakeover::resource)
@@ -304,8 +301,8 @@ public final class ManualFailover {
             new ManualTakeover(context, to)
                 .steps(dead, resources, promoted, each -> word.givesUp(each, context.cluster())));
     DrbdGroup group = context.cluster().groupOf(resources.getFirst());
-    Map<Layer.Drbd, ReplicaHistory> histories = new LinkedHashMap<>();
-    for (Layer.Drbd member : group.members()) {
+    Map<Drbd, ReplicaHistory> histories = new LinkedHashMap<>();
+    for (Drbd member : group.members()) {
       ReplicaHistory history =
           site.ask(to, ReplicaHistory.question(member.name()))
               .map(ReplicaHistory::parse)
@@ -335,7 +332,7 @@ public final class ManualFailover {
   }
 
   /** The rules of every engine run here, and a bug in one of them must not prevent a failover. */
-  private static List<String> doubts(Context context, Layer.Drbd resource, NodeName to) {
+  private static List<String> doubts(Context context, Drbd resource, NodeName to) {
     try {
       return TakeoverObstacles.of(context).warnings(resource, to).toList();
     } catch (RuntimeException e) {
@@ -347,8 +344,7 @@ public final class ManualFailover {
   /**
    * With automatic failover a primary bans its peer before it writes alone, and the ban decides.
    */
-  private static boolean needsSameContact(
-      Layer.Drbd resource, NodeName to, Context context, Word word) {
+  private static boolean needsSameContact(Drbd resource, NodeName to, Context context, Word word) {
     Cluster cluster = context.cluster();
     return cluster.groupOf(resource).hasSeveral()
         && !new ManualTakeover(context, to).manages(resource)

@@ -9,6 +9,7 @@ import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
@@ -35,7 +36,7 @@ public final class Move {
      * @param doubts sentences about findings that do not prevent the move
      */
     record Possible(
-        Layer.Drbd base,
+        Drbd base,
         NodeName from,
         NodeName to,
         List<ResourceRelocation> shifts,
@@ -61,7 +62,7 @@ public final class Move {
     }
 
     /** The result when the resource is already active on that node. */
-    record AlreadyThere(Layer.Drbd base, NodeName node) implements Feasibility {}
+    record AlreadyThere(Drbd base, NodeName node) implements Feasibility {}
   }
 
   /** The result of the operation. */
@@ -98,13 +99,13 @@ public final class Move {
   /** Plans the move of the layer to that node. */
   public static Feasibility plan(Context context, Layer layer, NodeName to, Mode mode) {
     Cluster cluster = context.cluster();
-    Optional<Layer.Drbd> found = cluster.mobility(layer).resource();
+    Optional<Drbd> found = cluster.mobility(layer).resource();
     if (found.isEmpty()) {
       return new Refusal(
           layer.name() + " is not over a replicated layer, so its data exists on one node only.",
           "Put a layer of type drbd below it in the cluster file.");
     }
-    Layer.Drbd base = found.get();
+    Drbd base = found.get();
     if (!cluster.nodesOf(base).contains(to)) {
       return new Refusal(
           base.name() + " has no replica on " + to + ".",
@@ -116,7 +117,7 @@ public final class Move {
           "To take a node out of service temporarily: cairn maintain NODE");
     }
     DrbdGroup group = cluster.groupOf(base);
-    for (Layer.Drbd member : group.members()) {
+    for (Drbd member : group.members()) {
       List<NodeName> active = ResourceRelocation.primaries(context, member);
       if (active.size() != 1) {
         return new Refusal(
@@ -130,7 +131,7 @@ public final class Move {
       return new Feasibility.AlreadyThere(base, to);
     }
     // in a split group, the named resource may be on the target already
-    Layer.Drbd moving = group.hasSeveral() ? shifts.getFirst().resource() : base;
+    Drbd moving = group.hasSeveral() ? shifts.getFirst().resource() : base;
     return checked(
         context, moving, ResourceRelocation.primaries(context, moving).getFirst(), shifts, mode);
   }
@@ -149,7 +150,7 @@ public final class Move {
   }
 
   /** Whether Pacemaker brings the resource back to its preferred node. */
-  public static boolean failsBack(Cluster cluster, Layer.Drbd resource) {
+  public static boolean failsBack(Cluster cluster, Drbd resource) {
     return cluster.policy().failback()
         && !resource.isShared()
         && cluster.failover(resource) == io.cairn.graph.policy.Failover.AUTOMATIC;
@@ -160,7 +161,7 @@ public final class Move {
   }
 
   private static Feasibility checked(
-      Context context, Layer.Drbd base, NodeName from, List<ResourceRelocation> shifts, Mode mode) {
+      Context context, Drbd base, NodeName from, List<ResourceRelocation> shifts, Mode mode) {
     TakeoverObstacles obstacles = TakeoverObstacles.of(context);
     for (ResourceRelocation shift : shifts) {
       if (context.isInStandby(shift.to())) {
@@ -240,7 +241,7 @@ public final class Move {
     return new Plan(steps, plan.after());
   }
 
-  private static Optional<LayerState> state(Context context, Layer.Drbd resource, NodeName node) {
+  private static Optional<LayerState> state(Context context, Drbd resource, NodeName node) {
     return context.engines().of(resource).states(context).stream()
         .filter(state -> state.layer().equals(resource.name()) && state.node().equals(node))
         .findFirst();

@@ -9,8 +9,11 @@ import io.cairn.engine.lvm.LvmEngine;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.step.Subject;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Timer;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
@@ -69,7 +72,7 @@ public final class NodeReplacement {
     List<LayerName> onlyHere = new ArrayList<>();
     boolean isReplicated = false;
     for (Layer layer : context.cluster().layers().values()) {
-      if (layer instanceof Layer.Drbd resource
+      if (layer instanceof Drbd resource
           && context.cluster().nodesOf(resource).contains(node)
           && !context.cluster().isSingle(resource)) {
         isReplicated = true;
@@ -117,13 +120,12 @@ public final class NodeReplacement {
    * loss.
    */
   public static DeviceRemoval lostDevice(Context context, Layer layer, NodeName node) {
-    if (layer instanceof Layer.Existing) {
+    if (layer instanceof ExistingLayer) {
       return new Refusal(
           layer.name() + " has 'existing: true', so Cairn does not repair it.",
           "To see what is wrong, and the commands that repair it:\n  cairn status");
     }
-    if (!(layer instanceof Layer.VolumeGroup group)
-        || !context.cluster().nodesOf(layer).contains(node)) {
+    if (!(layer instanceof VolumeGroup group) || !context.cluster().nodesOf(layer).contains(node)) {
       return new Refusal(
           layer.name() + " is not a volume group on " + node + ".",
           "To replace an array member or a DRBD backing disk, install a blank disk and run 'cairn apply'.");

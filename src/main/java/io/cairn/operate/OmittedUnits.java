@@ -8,7 +8,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The steps that take the {@link OmittedLayers} over a DRBD resource along to another node. */
-record OmittedUnits(Layer.Drbd resource, Context context) {
+record OmittedUnits(Drbd resource, Context context) {
   Plan stop(NodeName node) {
     return step("stop", "Stop", node)
         .map(step -> step.effect(Effect.DISRUPTIVE))

@@ -5,6 +5,7 @@ import io.cairn.engine.drbd.DrbdEngine;
 import io.cairn.engine.drbd.plan.SplitBrain;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
@@ -31,14 +32,14 @@ public final class Recovery {
    */
   public static Plan rejoin(Context context, NodeName node) {
     Plan plan = Plan.EMPTY;
-    for (Layer.Drbd resource : resources(context, node)) {
+    for (Drbd resource : resources(context, node)) {
       plan = both(plan, Plan.of(DRBD.rejoin(resource, node, context)));
     }
     return plan;
   }
 
   /** The resources that prefer that node, but are active elsewhere; one for each group. */
-  public static List<Layer.Drbd> awayFromHome(Context context, NodeName node) {
+  public static List<Drbd> awayFromHome(Context context, NodeName node) {
     return resources(context, node).stream()
         .filter(resource -> resource.prefer().equals(Optional.of(node)))
         .map(context.cluster()::groupOf)
@@ -52,17 +53,17 @@ public final class Recovery {
   }
 
   /** The resources that are active on that node, and have a peer. */
-  public static List<Layer.Drbd> inUse(Context context, NodeName node) {
+  public static List<Drbd> inUse(Context context, NodeName node) {
     return resources(context, node).stream()
         .filter(resource -> ResourceRelocation.primaries(context, resource).contains(node))
         .toList();
   }
 
   /** The resources that the node shares with a peer. */
-  public static List<Layer.Drbd> resources(Context context, NodeName node) {
-    List<Layer.Drbd> resources = new ArrayList<>();
+  public static List<Drbd> resources(Context context, NodeName node) {
+    List<Drbd> resources = new ArrayList<>();
     for (Layer layer : context.cluster().layers().values()) {
-      if (layer instanceof Layer.Drbd drbd
+      if (layer instanceof Drbd drbd
           && context.cluster().nodesOf(drbd).contains(node)
           && !context.cluster().isSingle(drbd)) {
         resources.add(drbd);
@@ -78,15 +79,14 @@ public final class Recovery {
   }
 
   /** The evidence of a split brain; empty if there is none. */
-  public static Optional<SplitBrain> splitBrain(Context context, Layer.Drbd resource) {
+  public static Optional<SplitBrain> splitBrain(Context context, Drbd resource) {
     return DRBD.splitBrain(resource, context);
   }
 
   /** The split brains of the resources that move together with that one, itself included. */
-  public static SequencedMap<Layer.Drbd, SplitBrain> splitBrains(
-      Context context, Layer.Drbd resource) {
-    SequencedMap<Layer.Drbd, SplitBrain> splits = new LinkedHashMap<>();
-    for (Layer.Drbd member : context.cluster().groupOf(resource).members()) {
+  public static SequencedMap<Drbd, SplitBrain> splitBrains(Context context, Drbd resource) {
+    SequencedMap<Drbd, SplitBrain> splits = new LinkedHashMap<>();
+    for (Drbd member : context.cluster().groupOf(resource).members()) {
       splitBrain(context, member).ifPresent(split -> splits.put(member, split));
     }
     return splits;
@@ -98,7 +98,7 @@ public final class Recovery {
    * @param splits of the resources of one group
    */
   public static Plan resolve(
-      Context context, SequencedMap<Layer.Drbd, SplitBrain> splits, NodeName keep) {
+      Context context, SequencedMap<Drbd, SplitBrain> splits, NodeName keep) {
     Cluster cluster = context.cluster();
     Plan plan = Plan.EMPTY;
     for (NodeName node : cluster.nodesOf(splits.firstEntry().getKey())) {
@@ -110,7 +110,7 @@ public final class Recovery {
               upper.addAll(cluster.upFrom(resource));
             }
           });
-      for (Layer.Drbd resource : splits.keySet()) {
+      for (Drbd resource : splits.keySet()) {
         if (upper.remove(resource)) {
           plan = plan.then(new OmittedUnits(resource, context).stop(node));
         }
@@ -126,7 +126,7 @@ public final class Recovery {
   }
 
   /** Compares both replicas block by block. */
-  public static Plan verify(Context context, Layer.Drbd resource) {
+  public static Plan verify(Context context, Drbd resource) {
     return Plan.of(DRBD.verify(resource, context));
   }
 }

@@ -4,6 +4,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
@@ -18,8 +19,7 @@ import java.util.Set;
  *
  * @param layers the layers that move with the resource, bottom up
  */
-public record ResourceRelocation(
-    Layer.Drbd resource, NodeName from, NodeName to, List<Layer> layers) {
+public record ResourceRelocation(Drbd resource, NodeName from, NodeName to, List<Layer> layers) {
   public ResourceRelocation {
     layers = List.copyOf(layers);
   }
@@ -33,14 +33,14 @@ public record ResourceRelocation(
    * resource below it there, and each resource over those that is active on the node being left.
    * Empty if all are there already.
    */
-  static List<ResourceRelocation> to(Context context, Layer.Drbd base, NodeName to) {
+  static List<ResourceRelocation> to(Context context, Drbd base, NodeName to) {
     Cluster cluster = context.cluster();
     if (cluster.groupOf(base).hasSeveral()) {
       return GroupRelocation.to(context, cluster.groupOf(base), to);
     }
     Set<ResourceRelocation> shifts = new LinkedHashSet<>();
     for (Layer layer : cluster.downFrom(base)) {
-      if (layer instanceof Layer.Drbd drbd && cluster.nodesOf(drbd).contains(to)) {
+      if (layer instanceof Drbd drbd && cluster.nodesOf(drbd).contains(to)) {
         from(context, drbd)
             .filter(from -> !from.equals(to))
             .ifPresent(
@@ -50,8 +50,7 @@ public record ResourceRelocation(
     }
     for (ResourceRelocation lower : List.copyOf(shifts)) {
       for (Layer layer : cluster.upFrom(lower.resource())) {
-        if (layer instanceof Layer.Drbd drbd
-            && from(context, drbd).equals(Optional.of(lower.from()))) {
+        if (layer instanceof Drbd drbd && from(context, drbd).equals(Optional.of(lower.from()))) {
           shifts.add(new ResourceRelocation(drbd, lower.from(), to, cluster.movingWith(drbd)));
         }
       }
@@ -61,12 +60,12 @@ public record ResourceRelocation(
         .toList();
   }
 
-  private static Optional<NodeName> from(Context context, Layer.Drbd resource) {
+  private static Optional<NodeName> from(Context context, Drbd resource) {
     return primaries(context, resource).stream().findFirst();
   }
 
   /** The nodes on which the resource is primary, as far as they answered. */
-  static List<NodeName> primaries(Context context, Layer.Drbd resource) {
+  static List<NodeName> primaries(Context context, Drbd resource) {
     return context.engines().of(resource).states(context).stream()
         .filter(state -> state.layer().equals(resource.name()) && state.isInUse())
         .map(LayerState::node)
@@ -122,7 +121,7 @@ public record ResourceRelocation(
   }
 
   /** Stops the layers that yield to the resource on the node where it becomes active. */
-  static Plan yielding(Context context, Layer.Drbd resource, NodeName node) {
+  static Plan yielding(Context context, Drbd resource, NodeName node) {
     return Plan.of(
         context.cluster().yieldingTo(resource, node).stream()
             .filter(layer -> context.activeOn(layer).contains(node))

@@ -7,6 +7,7 @@ import io.cairn.engine.pacemaker.WitnessBlock;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * @param rivals the nodes that could be primary, and must be dead
  * @param peer the state of the peer
  */
-record ResourceTakeover(Layer.Drbd resource, NodeName to, List<NodeName> rivals, Peer peer) {
+record ResourceTakeover(Drbd resource, NodeName to, List<NodeName> rivals, Peer peer) {
   private static final DrbdEngine DRBD = new DrbdEngine();
 
   /** The state of the resource's peer. */
@@ -42,11 +43,11 @@ record ResourceTakeover(Layer.Drbd resource, NodeName to, List<NodeName> rivals,
   }
 
   /** The takeovers that make the resource active on that node, lowest first. */
-  static List<ResourceTakeover> all(Context context, Layer.Drbd base, NodeName to) {
+  static List<ResourceTakeover> all(Context context, Drbd base, NodeName to) {
     List<ResourceTakeover> all = new ArrayList<>();
     DrbdGroup group = context.cluster().groupOf(base);
     for (Layer layer : group.hasSeveral() ? group.members() : context.cluster().downFrom(base)) {
-      if (layer instanceof Layer.Drbd drbd
+      if (layer instanceof Drbd drbd
           && context.cluster().nodesOf(drbd).contains(to)
           && (!ResourceRelocation.primaries(context, drbd).contains(to)
               || DRBD.awaitsFencing(drbd, to, context))) {
@@ -56,7 +57,7 @@ record ResourceTakeover(Layer.Drbd resource, NodeName to, List<NodeName> rivals,
     return List.copyOf(all);
   }
 
-  private static ResourceTakeover of(Context context, Layer.Drbd resource, NodeName to) {
+  private static ResourceTakeover of(Context context, Drbd resource, NodeName to) {
     List<NodeName> rivals = new ArrayList<>(context.cluster().nodesOf(resource));
     rivals.remove(to);
     List<NodeName> pair = pair(resource, context.cluster());
@@ -77,7 +78,7 @@ record ResourceTakeover(Layer.Drbd resource, NodeName to, List<NodeName> rivals,
         : new ResourceTakeover(resource, to, rivals, Peer.DEAD);
   }
 
-  private static List<NodeName> pair(Layer.Drbd resource, Cluster cluster) {
+  private static List<NodeName> pair(Drbd resource, Cluster cluster) {
     return resource
         .pair()
         .map(pair -> cluster.nodesOf(cluster.layer(pair.lower())))
@@ -158,7 +159,7 @@ record ResourceTakeover(Layer.Drbd resource, NodeName to, List<NodeName> rivals,
   private Plan upperLayers(Context context) {
     List<Layer> over =
         context.cluster().movingWith(resource).stream()
-            .filter(layer -> !(layer instanceof Layer.Drbd))
+            .filter(layer -> !(layer instanceof Drbd))
             .toList();
     return context.cluster().groupOf(resource).members().stream()
         .map(member -> new OmittedUnits(member, context).start(to))

@@ -10,7 +10,8 @@ import io.cairn.drill.ServiceClient;
 import io.cairn.engine.Context;
 import io.cairn.engine.pacemaker.MaintenanceMode;
 import io.cairn.engine.pacemaker.WitnessBlock;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Host;
 import io.cairn.shell.Reply;
@@ -50,7 +51,7 @@ public final class SequenceRun implements AutoCloseable {
 
   private final Setting setting;
   private final ClusterConnection site;
-  private final Layer.FileSystem data;
+  private final FileSystem data;
   private final List<NodeName> nodes;
   private final Duration limit;
   private final DrillWriter writer;
@@ -59,7 +60,7 @@ public final class SequenceRun implements AutoCloseable {
   private Optional<Context> recovered = Optional.empty();
 
   /** Begins to write to the file system, which is mounted on {@code active}. */
-  public SequenceRun(Setting setting, Layer.Drbd resource, Layer.FileSystem data, NodeName active) {
+  public SequenceRun(Setting setting, Drbd resource, FileSystem data, NodeName active) {
     this.setting = setting;
     this.site = setting.site();
     this.data = data;

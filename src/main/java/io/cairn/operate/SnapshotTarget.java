@@ -7,10 +7,21 @@ import io.cairn.engine.Workload;
 import io.cairn.engine.lvm.VolumeSnapshots;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
 import io.cairn.graph.Neighbors;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.Service;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
+import io.cairn.graph.Volume;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
@@ -35,8 +46,7 @@ sealed interface SnapshotTarget {
    * @param further the further disks of a VM, on each of those nodes
    * @param resources the DRBD resources that these volumes back, lowest first
    */
-  record Volumes(
-      SequencedMap<NodeName, Layer> byNode, List<Layer> further, List<Layer.Drbd> resources)
+  record Volumes(SequencedMap<NodeName, Layer> byNode, List<Layer> further, List<Drbd> resources)
       implements SnapshotTarget {
     public Volumes {
       byNode = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(byNode));
@@ -81,36 +91,31 @@ sealed interface SnapshotTarget {
   private static SnapshotTarget unchecked(Layer layer, Context context) {
     Cluster cluster = context.cluster();
     return switch (layer) {
-      case Layer.FileSystem fileSystem ->
+      case FileSystem fileSystem ->
           fileSystem.format() == FileSystemFormat.BTRFS
               ? new Subvolumes(fileSystem)
               : below(fileSystem, context);
-      case Layer.Drbd resource -> replicas(resource, cluster);
-      case Layer.Volume _ -> ofVolume(layer, context);
-      case Layer.Machine vm when !VmDisks.further(vm, cluster).isEmpty() -> allDisks(vm, context);
-      case Layer.Service _ when cluster.servicesOverSeveralResources().contains(layer) ->
+      case Drbd resource -> replicas(resource, cluster);
+      case Volume _ -> ofVolume(layer, context);
+      case VirtualMachine vm when !VmDisks.further(vm, cluster).isEmpty() -> allDisks(vm, context);
+      case Service _ when cluster.servicesOverSeveralResources().contains(layer) ->
           new Nothing(
               layer.name()
                   + " has data on several DRBD resources, and no snapshot covers them at one point in time.",
               "Use the service's own backup tool, or snapshot each of its file systems while it cannot run.");
-      case Layer.Top top ->
+      case TopLayer top ->
           context
               .engines()
               .of(top, Workload.class)
               .flatMap(engine -> engine.snapshotSource(top, cluster))
               .map(kept -> kept.equals(top) ? new Subvolumes(top) : of(kept, context))
               .orElseGet(() -> nothing(top.name() + " has no data of its own to snapshot."));
-      case Layer.Existing _,
-          Layer.Partition _,
-          Layer.Raid _,
-          Luks _,
-          Layer.VolumeGroup _,
-          Layer.ThinPool _ ->
+      case ExistingLayer _, Partition _, Raid _, Luks _, VolumeGroup _, ThinPool _ ->
           nothing(layer.name() + " is of type " + layer.type() + ", which has no snapshots.");
     };
   }
 
-  private static SnapshotTarget allDisks(Layer.Machine vm, Context context) {
+  private static SnapshotTarget allDisks(VirtualMachine vm, Context context) {
     Cluster cluster = context.cluster();
     SnapshotTarget boot = ofVolume(cluster.lowerLayers(vm).getFirst(), context);
     if (!(boot instanceof Volumes volumes)) {
@@ -127,13 +132,13 @@ sealed interface SnapshotTarget {
         "Name a volume (lv, thin), a resource (drbd) over volumes, a file system or a container.");
   }
 
-  private static SnapshotTarget below(Layer.FileSystem layer, Context context) {
+  private static SnapshotTarget below(FileSystem layer, Context context) {
     List<Layer> lower = context.cluster().lowerLayers(layer);
-    if (!lower.isEmpty() && lower.getFirst() instanceof Layer.Volume) {
+    if (!lower.isEmpty() && lower.getFirst() instanceof Volume) {
       return of(lower.getFirst(), context);
     }
     if (!lower.isEmpty()
-        && lower.getFirst() instanceof Layer.Drbd resource
+        && lower.getFirst() instanceof Drbd resource
         && replicas(resource, context.cluster()) instanceof Volumes volumes) {
       return volumes;
     }
@@ -148,7 +153,7 @@ sealed interface SnapshotTarget {
   private static SnapshotTarget ofVolume(Layer volume, Context context) {
     Cluster cluster = context.cluster();
     for (Layer above : Neighbors.in(cluster).consumers(volume)) {
-      if (above instanceof Layer.Drbd resource) {
+      if (above instanceof Drbd resource) {
         return replicas(resource, cluster);
       }
     }
@@ -172,21 +177,21 @@ sealed interface SnapshotTarget {
         : new Volumes(byNode, List.of(), List.of());
   }
 
-  private static SnapshotTarget replicas(Layer.Drbd resource, Cluster cluster) {
+  private static SnapshotTarget replicas(Drbd resource, Cluster cluster) {
     if (resource.metadata().isPresent()) {
       return new Nothing(
           resource.name()
               + " has external metadata, which a snapshot of its backing volumes would lack.",
           "Use a backup, or snapshot a btrfs or a volume over the resource.");
     }
-    List<Layer.Drbd> resources = together(resource, cluster);
+    List<Drbd> resources = together(resource, cluster);
     Map<NodeName, Layer> byNode = new LinkedHashMap<>();
-    for (Layer.Drbd one : resources) {
+    for (Drbd one : resources) {
       for (NodeName node : cluster.nodesOf(one)) {
         Optional<Layer> below = layerBelow(one, node, cluster);
-        if (below.filter(Layer.Volume.class::isInstance).isPresent()) {
+        if (below.filter(Volume.class::isInstance).isPresent()) {
           byNode.put(node, below.get());
-        } else if (below.filter(Layer.Drbd.class::isInstance).isEmpty()) {
+        } else if (below.filter(Drbd.class::isInstance).isEmpty()) {
           return new Nothing(
               "%s is backed by %s on %s, which has no snapshots."
                   .formatted(one.name(), cluster.below(one, node).text(), node),
@@ -201,7 +206,7 @@ sealed interface SnapshotTarget {
     return new Volumes(ordered, List.of(), resources);
   }
 
-  private static Optional<Layer> layerBelow(Layer.Drbd resource, NodeName node, Cluster cluster) {
+  private static Optional<Layer> layerBelow(Drbd resource, NodeName node, Cluster cluster) {
     return switch (cluster.below(resource, node)) {
       case Below.OnLayer(LayerName name) -> Optional.of(cluster.layer(name));
       case Below.OnDisk _ -> Optional.empty();
@@ -209,17 +214,17 @@ sealed interface SnapshotTarget {
   }
 
   /** The resource, the resources below it, and the resources over those. */
-  private static List<Layer.Drbd> together(Layer.Drbd resource, Cluster cluster) {
+  private static List<Drbd> together(Drbd resource, Cluster cluster) {
     Set<Layer> all = new LinkedHashSet<>();
     for (Layer lower : cluster.downFrom(resource)) {
-      if (lower instanceof Layer.Drbd) {
+      if (lower instanceof Drbd) {
         all.addAll(cluster.upFrom(lower));
       }
     }
     return cluster.bottomUp().stream()
         .filter(all::contains)
-        .filter(Layer.Drbd.class::isInstance)
-        .map(Layer.Drbd.class::cast)
+        .filter(Drbd.class::isInstance)
+        .map(Drbd.class::cast)
         .toList();
   }
 }

@@ -14,8 +14,12 @@ import io.cairn.engine.snapshot.Snapshot;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
+import io.cairn.graph.ThinVolume;
 import io.cairn.graph.Timer;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.LayerName;
 import io.cairn.plan.Plan;
 import io.cairn.plan.Selection;
@@ -157,7 +161,7 @@ public final class Snapshots {
     List<Layer> storage =
         volumes.all().stream()
             .flatMap(volume -> cluster.upFrom(volume).stream())
-            .filter(layer -> !(layer instanceof Layer.Top))
+            .filter(layer -> !(layer instanceof TopLayer))
             .toList();
     Stream<String> omitted =
         OmittedLayers.onAnyNode(context)
@@ -169,12 +173,12 @@ public final class Snapshots {
             .flatMap(layer -> cluster.above(layer).stream())
             .filter(
                 user ->
-                    user instanceof Layer.Top
-                        && !(user instanceof Layer.Address || user instanceof Timer)
+                    user instanceof TopLayer
+                        && !(user instanceof Vip || user instanceof Timer)
                         && !user.equals(named))
             .map(user -> user.name().text());
     List<String> others = Stream.concat(declared, omitted).distinct().toList();
-    return named instanceof Layer.Top && !others.isEmpty()
+    return named instanceof TopLayer && !others.isEmpty()
         ? Optional.of(String.join(", ", others))
         : Optional.empty();
   }
@@ -232,11 +236,8 @@ public final class Snapshots {
    * @param volume the name of the new volume
    */
   public Answer clone(
-      Layer.FileSystem layer,
-      Layer.FileSystem copy,
-      LayerName volume,
-      Optional<SnapshotName> from) {
-    Optional<Layer.ThinVolume> origin = volumeBelow(layer);
+      FileSystem layer, FileSystem copy, LayerName volume, Optional<SnapshotName> from) {
+    Optional<ThinVolume> origin = volumeBelow(layer);
     if (origin.isEmpty()
         || !(SnapshotTarget.of(layer, context) instanceof SnapshotTarget.Volumes volumes)
         || !volumes.resources().isEmpty()) {
@@ -264,10 +265,10 @@ public final class Snapshots {
   }
 
   /** The thin volume directly below the file system; empty if there is none. */
-  public Optional<Layer.ThinVolume> volumeBelow(Layer.FileSystem layer) {
+  public Optional<ThinVolume> volumeBelow(FileSystem layer) {
     return context.cluster().lowerLayers(layer).stream()
-        .filter(Layer.ThinVolume.class::isInstance)
-        .map(Layer.ThinVolume.class::cast)
+        .filter(ThinVolume.class::isInstance)
+        .map(ThinVolume.class::cast)
         .findFirst();
   }
 

@@ -5,6 +5,7 @@ import io.cairn.engine.compose.UpdateSnapshot;
 import io.cairn.engine.lvm.sizing.SnapshotCowSize;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.graph.Layer;
+import io.cairn.graph.ThinVolume;
 
 /** The snapshots before updates. A thick one would slow every write until somebody deletes it. */
 public final class UpdateSnapshots {
@@ -14,7 +15,7 @@ public final class UpdateSnapshots {
 
   public static UpdateSnapshot of(Layer storage, Context context) {
     if (!(SnapshotTarget.of(storage, context) instanceof SnapshotTarget.Volumes volumes)
-        || !volumes.all().stream().allMatch(Layer.ThinVolume.class::isInstance)) {
+        || !volumes.all().stream().allMatch(ThinVolume.class::isInstance)) {
       return new UpdateSnapshot.Omitted(storage.name() + " is not ext4 or XFS over thin volumes.");
     }
     Snapshots snapshots = new Snapshots(context);

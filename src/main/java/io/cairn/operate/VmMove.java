@@ -11,7 +11,8 @@ import io.cairn.engine.firewall.FirewallEngine;
 import io.cairn.engine.machine.LiveMigration;
 import io.cairn.engine.machine.MigrationObstacles;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Failover;
 import io.cairn.plan.Plan;
@@ -51,7 +52,7 @@ public sealed interface VmMove {
    *
    * @param obstacle a clause that follows "because"
    */
-  record Restart(Layer.Machine vm, String obstacle) implements VmMove {
+  record Restart(VirtualMachine vm, String obstacle) implements VmMove {
     /** A sentence for the operator. */
     public String text() {
       return "%s is shut down for the move, because %s.".formatted(vm.name(), obstacle);
@@ -64,12 +65,12 @@ public sealed interface VmMove {
         .flatMap(
             shift ->
                 context.cluster().movingWith(shift.resource()).stream()
-                    .filter(Layer.Machine.class::isInstance)
-                    .map(vm -> of((Layer.Machine) vm, shift, context)))
+                    .filter(VirtualMachine.class::isInstance)
+                    .map(vm -> of((VirtualMachine) vm, shift, context)))
         .findFirst();
   }
 
-  private static VmMove of(Layer.Machine vm, ResourceRelocation shift, Context context) {
+  private static VmMove of(VirtualMachine vm, ResourceRelocation shift, Context context) {
     Cluster cluster = context.cluster();
     return MigrationObstacles.declared(vm, shift.resource(), cluster)
         .or(
@@ -99,7 +100,7 @@ public sealed interface VmMove {
 
   /** The first obstacle that an apply removes. Steps and errors of other layers are none. */
   private static Optional<String> unapplied(
-      Layer.Machine vm, ResourceRelocation shift, Context context) {
+      VirtualMachine vm, ResourceRelocation shift, Context context) {
     return MigrationObstacles.unapplied(vm, shift.from(), shift.to(), context)
         .or(() -> outdatedScript(shift.resource(), shift.from(), context))
         .or(() -> outdatedScript(shift.resource(), shift.to(), context))
@@ -113,8 +114,7 @@ public sealed interface VmMove {
   }
 
   /** These scripts take part in a migration, and in the recovery from an interrupted one. */
-  private static Optional<String> outdatedScript(
-      Layer.Drbd resource, NodeName node, Context context) {
+  private static Optional<String> outdatedScript(Drbd resource, NodeName node, Context context) {
     NodeFacts facts = context.facts(node).orElseThrow();
     String outdated = " on " + node + " is not of this version of Cairn";
     if (facts.file(DrbdPaths.SCRIPT).found().filter(NodeScript::distrustsOldMark).isEmpty()) {

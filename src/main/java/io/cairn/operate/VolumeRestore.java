@@ -9,8 +9,10 @@ import io.cairn.engine.snapshot.Snapshot;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Mobility;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.operate.Snapshots.Answer;
@@ -53,7 +55,7 @@ record VolumeRestore(SnapshotTarget.Volumes volumes, Context context) {
    */
   Optional<Answer> cannotStop() {
     return over().stream()
-        .filter(Layer.VolumeGroup.class::isInstance)
+        .filter(VolumeGroup.class::isInstance)
         .filter(group -> cluster().mobility(group) instanceof Mobility.Fixed)
         .findFirst()
         .map(
@@ -183,7 +185,7 @@ record VolumeRestore(SnapshotTarget.Volumes volumes, Context context) {
    * restore would keep rolled-back and current replicas under one name: see {@link #keep}.
    */
   Optional<Answer> neededToGoBack(SnapshotName name) {
-    for (Layer.Drbd resource : volumes.resources()) {
+    for (Drbd resource : volumes.resources()) {
       for (NodeName node : volumes.byNode().keySet()) {
         Optional<SnapshotName> target = DRBD.goingBackTo(resource, node, context);
         if (target.isPresent()
@@ -225,7 +227,7 @@ record VolumeRestore(SnapshotTarget.Volumes volumes, Context context) {
   }
 
   /** The resource that the volume of that node backs. */
-  private Optional<Layer.Drbd> resourceOn(NodeName node) {
+  private Optional<Drbd> resourceOn(NodeName node) {
     return volumes.resources().stream()
         .filter(resource -> cluster().nodesOf(resource).contains(node))
         .findFirst();
@@ -262,13 +264,13 @@ record VolumeRestore(SnapshotTarget.Volumes volumes, Context context) {
 
   private Answer replicas(Plan back, SnapshotName name, SnapshotName keep) {
     Plan plan = Plan.EMPTY;
-    for (Layer.Drbd resource : volumes.resources().reversed()) {
+    for (Drbd resource : volumes.resources().reversed()) {
       plan = plan.then(Plan.of(stops(resource)));
     }
     plan =
         plan.then(
             Plan.of(each().stream().flatMap(volume -> volume.verify(name).stream()).toList()));
-    for (Layer.Drbd resource : volumes.resources().reversed()) {
+    for (Drbd resource : volumes.resources().reversed()) {
       plan = plan.then(Plan.of(DRBD.takeDown(resource, name, keep, context)));
     }
     Plan up =
@@ -286,7 +288,7 @@ record VolumeRestore(SnapshotTarget.Volumes volumes, Context context) {
    * Stops the layers over the resource. It is not demoted, which would make the node forget that it
    * is the primary.
    */
-  private List<Step> stops(Layer.Drbd resource) {
+  private List<Step> stops(Drbd resource) {
     List<Step> stops = new ArrayList<>();
     for (NodeName node : ResourceRelocation.primaries(context, resource)) {
       for (Layer layer : cluster().movingWith(resource).reversed()) {

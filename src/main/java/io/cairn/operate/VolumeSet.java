@@ -13,6 +13,8 @@ import io.cairn.engine.snapshot.QuiesceGroup;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -60,7 +62,7 @@ record VolumeSet(SnapshotTarget.Volumes volumes, Context context) {
 
   /** Replicas that are out of sync cannot give a consistent snapshot. */
   Optional<Answer> apart() {
-    for (Layer.Drbd resource : volumes.resources()) {
+    for (Drbd resource : volumes.resources()) {
       for (LayerState state : states(resource)) {
         if (state.health() != Health.OK) {
           return Optional.of(
@@ -86,7 +88,7 @@ record VolumeSet(SnapshotTarget.Volumes volumes, Context context) {
   private Map<NodeName, List<QuiesceHooks>> inUse() {
     Map<NodeName, List<QuiesceHooks>> inUse = new LinkedHashMap<>();
     for (Layer layer : over().reversed()) {
-      if (layer instanceof Layer.FileSystem
+      if (layer instanceof FileSystem
           && cluster().lowerLayers(layer).stream().anyMatch(volumes.all()::contains)) {
         continue;
       }

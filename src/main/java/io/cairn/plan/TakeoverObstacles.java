@@ -6,6 +6,7 @@ import io.cairn.engine.Activatable;
 import io.cairn.engine.Context;
 import io.cairn.engine.Engine;
 import io.cairn.engine.UnansweredProbes;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -40,19 +41,19 @@ public record TakeoverObstacles(Context context, List<Finding> findings) {
   }
 
   /** The proof that the node cannot run the resource's layers. */
-  public Optional<Finding> proved(Layer.Drbd resource, NodeName node) {
+  public Optional<Finding> proved(Drbd resource, NodeName node) {
     return automatic(resource, node)
         .filter(each -> each.takeover() == Takeover.PREVENTED && !each.location().excludes(node))
         .findFirst();
   }
 
   /** The findings against a takeover by a command, worst first. */
-  public Stream<Finding> manual(Layer.Drbd resource, NodeName node) {
+  public Stream<Finding> manual(Drbd resource, NodeName node) {
     return automatic(resource, node).filter(each -> each.takeover() != Takeover.MANUAL);
   }
 
   /** One sentence for each of {@link #manual}, for a command that goes ahead. */
-  public Stream<String> warnings(Layer.Drbd resource, NodeName node) {
+  public Stream<String> warnings(Drbd resource, NodeName node) {
     return manual(resource, node)
         .map(
             each ->
@@ -61,7 +62,7 @@ public record TakeoverObstacles(Context context, List<Finding> findings) {
   }
 
   /** The findings against a takeover by Pacemaker, worst first. */
-  public Stream<Finding> automatic(Layer.Drbd resource, NodeName node) {
+  public Stream<Finding> automatic(Drbd resource, NodeName node) {
     List<Layer> moving =
         context.cluster().groupOf(resource).members().stream()
             .flatMap(member -> context.cluster().upFrom(member).stream())

@@ -91,14 +91,14 @@ public final class AdoptionProposal {
             .flatMap(it -> cluster.primary(it).stream())
             .map(server -> server.name().text())
             .findFirst();
-    Stream<ManagedResource.Service> containers =
+    Stream<ManagedResource.SystemService> containers =
         resources.stream()
             .flatMap(resource -> cluster.guestsOn(resource).stream())
             .filter(GuestDisk::isRunning)
             .flatMap(disk -> disk.service().stream());
     List<String> managed =
-        group.all(ManagedResource.Service.class).stream()
-            .map(ManagedResource.Service::name)
+        group.all(ManagedResource.SystemService.class).stream()
+            .map(ManagedResource.SystemService::name)
             .toList();
     return new ResourceGroup(
         group.node().or(() -> primary),

@@ -35,7 +35,8 @@ final class GuessedSurroundings implements Surroundings {
 
   @Override
   public void addVolumeGroups(List<String> resources, ResourceGroup group) {
-    for (ManagedResource.VolumeGroup vg : group.all(ManagedResource.VolumeGroup.class)) {
+    for (ManagedResource.ActiveVolumeGroup vg :
+        group.all(ManagedResource.ActiveVolumeGroup.class)) {
       if (resources.size() == 1 && draft.claim(vg.name())) {
         groups.add(vg.name());
         draft.layers.add(vg.name(), group.source(), "type: vg", "over: " + resources.getFirst());

@@ -61,20 +61,20 @@ public record HeartbeatProposal(HeartbeatFiles files, DrbdConf drbd) {
           .ifPresent(node -> wrong.add("haresources names " + node + ", which is not in ha.cf."));
       for (ManagedResource resource : group.resources()) {
         String identity =
-            resource instanceof ManagedResource.Drbd it ? name(it) : resource.source();
+            resource instanceof ManagedResource.DrbdPrimary it ? name(it) : resource.source();
         // several groups may notify the same address
         if (!(resource instanceof ManagedResource.Other) && !seen.add(identity)) {
           wrong.add(resource.source() + " is listed twice: it would run on two nodes.");
         }
       }
       group
-          .all(ManagedResource.Drbd.class)
+          .all(ManagedResource.DrbdPrimary.class)
           .forEach(it -> undefined(name(it)).ifPresent(wrong::add));
     }
     return wrong.stream().map(Printable::text).toList();
   }
 
-  private String name(ManagedResource.Drbd resource) {
+  private String name(ManagedResource.DrbdPrimary resource) {
     return resource.name().isEmpty() && drbd.resources().size() == 1
         ? drbd.resources().keySet().iterator().next()
         : resource.name();
@@ -123,7 +123,7 @@ public record HeartbeatProposal(HeartbeatFiles files, DrbdConf drbd) {
   }
 
   private List<DrbdConf.Resource> resources(ResourceGroup group) {
-    return group.all(ManagedResource.Drbd.class).stream()
+    return group.all(ManagedResource.DrbdPrimary.class).stream()
         .flatMap(it -> Stream.ofNullable(drbd.resources().get(name(it))))
         .toList();
   }

@@ -60,7 +60,7 @@ record StackLayers(FileDraft draft, DrbdConf drbd, List<String> nodes, Surroundi
     List<String> needed = new ArrayList<>(data);
     needed.addAll(addresses);
     // each service starts after the one before it
-    for (ManagedResource.Service service : group.all(ManagedResource.Service.class)) {
+    for (ManagedResource.SystemService service : group.all(ManagedResource.SystemService.class)) {
       service(service, needed, group).ifPresent(needed::add);
     }
     group.all(ManagedResource.Other.class).forEach(other -> draft.leave(other.source()));
@@ -223,7 +223,7 @@ record StackLayers(FileDraft draft, DrbdConf drbd, List<String> nodes, Surroundi
   }
 
   private Optional<String> service(
-      ManagedResource.Service service, List<String> over, ResourceGroup group) {
+      ManagedResource.SystemService service, List<String> over, ResourceGroup group) {
     if (!UNIT.matcher(service.name()).matches()) {
       draft.leave(service.source());
       return Optional.empty();

@@ -28,7 +28,7 @@ record SurveyedSurroundings(FileDraft draft, ForeignCluster cluster, StorageLaye
   @Override
   public void addVolumeGroups(List<String> resources, ResourceGroup group) {
     resources.forEach(storage::addAbove);
-    group.all(ManagedResource.VolumeGroup.class).stream()
+    group.all(ManagedResource.ActiveVolumeGroup.class).stream()
         .filter(vg -> cluster.resourceBelowGroup(vg.name()).isEmpty())
         .forEach(
             vg -> draft.leave(vg.source() + " (no node has this volume group active on DRBD)"));

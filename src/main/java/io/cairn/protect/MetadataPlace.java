@@ -6,7 +6,8 @@ import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Extents;
@@ -16,7 +17,7 @@ import java.util.Optional;
 /** Where the source gets the space for DRBD's metadata. */
 sealed interface MetadataPlace {
   /** Behind the file system, in extents that are added to its logical volume. */
-  record Appended(LayerName group, Layer.LogicalVolume volume) implements MetadataPlace {
+  record Appended(LayerName group, LogicalVolume volume) implements MetadataPlace {
     /** The size of the volume with the metadata. */
     Size size() {
       return Extents.holding(volume.fixedSize().orElseThrow()).size();
@@ -31,14 +32,14 @@ sealed interface MetadataPlace {
   record Separate(ExternalMetadata metadata) implements MetadataPlace {}
 
   /** Empty if the resource has neither shape. */
-  static Optional<MetadataPlace> of(Layer.Drbd resource, NodeName source, Cluster cluster) {
+  static Optional<MetadataPlace> of(Drbd resource, NodeName source, Cluster cluster) {
     if (resource.metadata().isPresent()) {
       return cluster.occupied(resource, source).stream().allMatch(Below.OnDisk.class::isInstance)
           ? ExternalMetadata.of(resource, source, cluster).map(Separate::new)
           : Optional.empty();
     }
     return cluster.below(resource, source) instanceof Below.OnLayer(var lower)
-            && cluster.layer(lower) instanceof Layer.LogicalVolume volume
+            && cluster.layer(lower) instanceof LogicalVolume volume
             && volume.fixedSize().isPresent()
         ? Optional.of(new Appended(new LayerName(cluster.below(volume, source).text()), volume))
         : Optional.empty();

@@ -10,7 +10,9 @@ import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.FileSystem;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -28,11 +30,7 @@ import java.util.stream.Stream;
  * @param source the server that has the data
  */
 record ProtectedStack(
-    Cluster cluster,
-    Layer.Drbd resource,
-    NodeName source,
-    MetadataPlace place,
-    Layer.FileSystem fileSystem) {
+    Cluster cluster, Drbd resource, NodeName source, MetadataPlace place, FileSystem fileSystem) {
   static final String PLAIN =
       "only two nodes, 'failover: manual', and this resource with its volumes, file system and services";
 
@@ -44,11 +42,10 @@ record ProtectedStack(
         .flatMap(resource -> resource.source().flatMap(source -> of(cluster, resource, source)));
   }
 
-  private static Optional<ProtectedStack> of(
-      Cluster cluster, Layer.Drbd resource, NodeName source) {
+  private static Optional<ProtectedStack> of(Cluster cluster, Drbd resource, NodeName source) {
     return cluster.nodesOf(resource).size() == 2 && !cluster.adopts()
         ? cluster.above(resource).stream()
-            .filter(Layer.FileSystem.class::isInstance)
+            .filter(FileSystem.class::isInstance)
             .findFirst()
             .flatMap(
                 upper ->
@@ -56,7 +53,7 @@ record ProtectedStack(
                         .map(
                             place ->
                                 new ProtectedStack(
-                                    cluster, resource, source, place, (Layer.FileSystem) upper)))
+                                    cluster, resource, source, place, (FileSystem) upper)))
         : Optional.empty();
   }
 
@@ -102,10 +99,10 @@ record ProtectedStack(
     return "grep -q -F " + Shell.quote(fstabPrefix()) + " /etc/fstab";
   }
 
-  List<Layer.Service> services() {
+  List<Service> services() {
     return cluster.above(fileSystem).stream()
-        .filter(Layer.Service.class::isInstance)
-        .map(Layer.Service.class::cast)
+        .filter(Service.class::isInstance)
+        .map(Service.class::cast)
         .toList();
   }
 
@@ -127,8 +124,7 @@ record ProtectedStack(
             .allMatch(
                 layer ->
                     cluster.upFrom(layer).contains(fileSystem)
-                        || (layer instanceof Layer.Service service
-                            && services().contains(service)));
+                        || (layer instanceof Service service && services().contains(service)));
   }
 
   /** Defines the functions of functions.sh for the rest of a step. */
@@ -149,7 +145,7 @@ record ProtectedStack(
                 .with("resource", name())
                 .with(
                     "services",
-                    services().stream().map(Layer.Service::unit).collect(Collectors.joining(" ")))
+                    services().stream().map(Service::unit).collect(Collectors.joining(" ")))
                 .text()
             + script("functions.sh").text());
   }

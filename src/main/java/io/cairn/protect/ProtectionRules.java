@@ -12,7 +12,7 @@ import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.step.Subject;
 import io.cairn.graph.Below;
-import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.unit.Size;
 import io.cairn.proposal.MountInspection;
 import io.cairn.proposal.ProtectionProposal;
@@ -54,7 +54,7 @@ record ProtectionRules(ProtectedStack stack, Context context) {
         && !stack.cluster().lowerLayers(stack.resource()).stream()
             .allMatch(
                 lower ->
-                    lower instanceof Layer.LogicalVolume volume
+                    lower instanceof LogicalVolume volume
                         && volume.fixedSize().equals(place.volume().fixedSize()))) {
       causes.add("both nodes need an lv of the same size");
     }

@@ -7,7 +7,7 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.step.Subject;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.shell.Shell;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,7 +37,7 @@ record ServiceCopy(ProtectedStack stack) {
             Command.script(ProtectedStack.script("compare-accounts.sh").text()));
   }
 
-  private Step.Builder configuration(Layer.Service service) {
+  private Step.Builder configuration(Service service) {
     String places = Shell.join(new InstalledService(service, stack.cluster()).configuration());
     String read =
         """

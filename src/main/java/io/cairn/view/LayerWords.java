@@ -3,8 +3,19 @@ package io.cairn.view;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cache;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.Luks;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.Service;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.ThinVolume;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.storage.AutoExtend;
 import io.cairn.graph.storage.VolumeSize;
 import io.cairn.graph.unit.Size;
@@ -38,13 +49,13 @@ public final class LayerWords {
    */
   public static List<String> facts(Layer layer, Optional<Size> size) {
     return switch (layer) {
-      case Layer.LogicalVolume volume -> List.of(sized(volume.size(), size));
-      case Layer.ThinPool pool -> List.of(sized(pool.size(), size));
-      case Layer.ThinVolume volume -> List.of(volume.size().toString());
-      case Layer.Drbd drbd -> List.of("protocol " + drbd.options().protocol());
-      case Layer.FileSystem fileSystem -> List.of(fileSystem.mount());
-      case Layer.Top top -> top.label().stream().toList();
-      case Layer.Existing _, Layer.Partition _, Layer.Raid _, Luks _, Layer.VolumeGroup _ ->
+      case LogicalVolume volume -> List.of(sized(volume.size(), size));
+      case ThinPool pool -> List.of(sized(pool.size(), size));
+      case ThinVolume volume -> List.of(volume.size().toString());
+      case Drbd drbd -> List.of("protocol " + drbd.options().protocol());
+      case FileSystem fileSystem -> List.of(fileSystem.mount());
+      case TopLayer top -> top.label().stream().toList();
+      case ExistingLayer _, Partition _, Raid _, Luks _, VolumeGroup _ ->
           size.map(Size::toString).stream().toList();
     };
   }
@@ -59,18 +70,18 @@ public final class LayerWords {
 
   /** As in {@code cache of 4 GiB on ssd, writethrough}; empty without a cache. */
   public static Optional<String> cache(Layer layer) {
-    return layer instanceof Layer.LogicalVolume volume
+    return layer instanceof LogicalVolume volume
         ? volume.cache().map(LayerWords::cache)
         : Optional.empty();
   }
 
   private static List<String> properties(Layer layer) {
     return switch (layer) {
-      case Layer.LogicalVolume volume ->
+      case LogicalVolume volume ->
           Stream.of(volume.on().map(LayerWords::on), volume.cache().map(LayerWords::cache))
               .flatMap(Optional::stream)
               .toList();
-      case Layer.ThinPool pool ->
+      case ThinPool pool ->
           Stream.of(
                   pool.on().map(LayerWords::on),
                   Optional.of(pool.autoExtend())
@@ -78,19 +89,19 @@ public final class LayerWords {
                       .map(extend -> "grows at " + extend.at() + " by " + extend.by()))
               .flatMap(Optional::stream)
               .toList();
-      case Layer.Top top ->
+      case TopLayer top ->
           Stream.concat(
                   top.properties().stream(),
                   top.yields().map(first -> "yields to " + first).stream())
               .toList();
-      case Layer.Existing _,
-          Layer.Partition _,
-          Layer.Raid _,
+      case ExistingLayer _,
+          Partition _,
+          Raid _,
           Luks _,
-          Layer.VolumeGroup _,
-          Layer.ThinVolume _,
-          Layer.Drbd _,
-          Layer.FileSystem _ ->
+          VolumeGroup _,
+          ThinVolume _,
+          Drbd _,
+          FileSystem _ ->
           List.of();
     };
   }
@@ -123,6 +134,6 @@ public final class LayerWords {
 
   /** The words for what is below a layer that has no {@code over}. */
   public static String withoutBacking(Layer layer) {
-    return layer instanceof Layer.Service ? "no storage" : "existing devices";
+    return layer instanceof Service ? "no storage" : "existing devices";
   }
 }

@@ -7,7 +7,7 @@ import io.cairn.app.session.AppContext;
 import io.cairn.app.session.Invocation;
 import io.cairn.engine.Engines;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.LayerName;
 import io.cairn.host.SshHost;
 import java.io.IOException;
@@ -51,7 +51,7 @@ public class WatchClusterTest {
 
   private static Optional<String> declaredText(WatchCluster watch) throws InterruptedException {
     Cluster cluster = watch.next().context().cluster();
-    return ((Layer.Service) cluster.layer(new LayerName("nginx"))).files().getFirst().text();
+    return ((Service) cluster.layer(new LayerName("nginx"))).files().getFirst().text();
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;
@@ -148,7 +149,7 @@ final class Chalk implements FakeLayerEngine, Activatable {
   /** A resource is in use where it is seen in use, else where the file wants it. */
   @Override
   public Optional<List<NodeName>> activeOn(Layer layer, Context context) {
-    if (!(layer instanceof Layer.Drbd drbd)) {
+    if (!(layer instanceof Drbd drbd)) {
       return Optional.empty();
     }
     List<NodeName> seen =
@@ -169,9 +170,7 @@ final class Chalk implements FakeLayerEngine, Activatable {
         boolean made = isMarked(context, node, layer.name().text());
         boolean used = isMarked(context, node, layer.name() + ".active");
         Activity activity =
-            used
-                ? Activity.inUse(layer instanceof Layer.Drbd ? "primary" : "running")
-                : Activity.STANDBY;
+            used ? Activity.inUse(layer instanceof Drbd ? "primary" : "running") : Activity.STANDBY;
         states.add(
             new LayerState(
                 layer.name(),

@@ -8,7 +8,7 @@ import io.cairn.drill.Failure;
 import io.cairn.engine.Stack;
 import io.cairn.engine.lxc.SubvolumeSnapshots;
 import io.cairn.engine.snapshot.SnapshotName;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.operate.LayerControl;
 import java.io.IOException;
@@ -104,7 +104,7 @@ class ComposeLayerTest {
         stack.context().cluster(),
         Failure.FREEZE,
         new NodeName("n1"),
-        List.of((Layer.Drbd) stack.layer("r0")));
+        List.of((Drbd) stack.layer("r0")));
   }
 
   private static Stack stack(String layers) {

@@ -24,6 +24,7 @@ import io.cairn.engine.raid.RaidEngine;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -92,10 +93,10 @@ class LayeredStackTest {
 
   private static Cluster withoutAddress(Cluster cluster, LayerName resource) {
     SequencedMap<LayerName, Layer> layers = new LinkedHashMap<>(cluster.layers());
-    Layer.Drbd with = (Layer.Drbd) cluster.layer(resource);
+    Drbd with = (Drbd) cluster.layer(resource);
     layers.put(
         resource,
-        new Layer.Drbd(
+        new Drbd(
             resource,
             with.over(),
             with.declaredNodes(),

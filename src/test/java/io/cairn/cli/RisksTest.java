@@ -20,7 +20,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Raid;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Planner;
@@ -307,7 +307,7 @@ class RisksTest {
         seen.layers().stream()
             .map(
                 it ->
-                    context.cluster().layer(it.layer()) instanceof Layer.Raid
+                    context.cluster().layer(it.layer()) instanceof Raid
                         ? new LayerState(
                             it.layer(),
                             it.node(),

@@ -20,7 +20,9 @@ import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Below;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
@@ -225,7 +227,7 @@ class SnapshotsTest {
     Context sites = recorded("sites/applied");
     Layer volume =
         sites.cluster().bottomUp().stream()
-            .filter(layer -> layer instanceof Layer.LogicalVolume)
+            .filter(layer -> layer instanceof LogicalVolume)
             .filter(layer -> sites.cluster().mobility(layer).resource().isPresent())
             .findFirst()
             .orElseThrow();
@@ -377,9 +379,9 @@ class SnapshotsTest {
   @Test
   void copiesWhatASnapshotHoldsToAFileSystemOfItsOwn() {
     LayerName volume = new LayerName("old-disk");
-    Layer.FileSystem shopdata = (Layer.FileSystem) layer("shopdata");
-    Layer.FileSystem old =
-        new Layer.FileSystem(
+    FileSystem shopdata = (FileSystem) layer("shopdata");
+    FileSystem old =
+        new FileSystem(
             new LayerName("old"),
             new Below.OnLayer(volume),
             List.of(),

@@ -7,7 +7,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.diagnostic.Takeover;
 import io.cairn.engine.Context;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.operate.Move;
@@ -105,7 +105,7 @@ final class TakeoverTest {
 
   @Test
   void everyCodeCountsAsItDeclares() {
-    Layer.Drbd resource = (Layer.Drbd) context.cluster().layer(R0);
+    Drbd resource = (Drbd) context.cluster().layer(R0);
     Status seen = Status.of(context);
     for (Code code : Code.values()) {
       List<Finding> found = List.of(Finding.warning(code).at(Location.on(STANDBY, R0)));
@@ -129,7 +129,7 @@ final class TakeoverTest {
 
     assertThat(
             new TakeoverObstacles(context, List.of(outside))
-                .automatic((Layer.Drbd) context.cluster().layer(R0), STANDBY))
+                .automatic((Drbd) context.cluster().layer(R0), STANDBY))
         .containsExactly(outside);
   }
 
@@ -144,6 +144,6 @@ final class TakeoverTest {
                 Finding.warning(Code.NODE_CANNOT_START)
                     .at(Location.on(STANDBY, new LayerName("r1")))));
 
-    assertThat(obstacles.proved((Layer.Drbd) context.cluster().layer(R0), STANDBY)).isEmpty();
+    assertThat(obstacles.proved((Drbd) context.cluster().layer(R0), STANDBY)).isEmpty();
   }
 }

@@ -10,7 +10,11 @@ import io.cairn.diagnostic.ProblemCode;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.ContainerContents;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
+import io.cairn.graph.Partition;
 import io.cairn.graph.Privilege;
 import io.cairn.graph.name.ClusterName;
 import io.cairn.graph.name.DevicePath;
@@ -256,7 +260,7 @@ class ClusterFileTest {
   }
 
   private static Layer web() {
-    return new Layer.Lxc(
+    return new Lxc(
         name("web"),
         new Below.OnLayer(name("store")),
         "/var/cache/web.tar.xz",
@@ -272,7 +276,7 @@ class ClusterFileTest {
   }
 
   private static Layer store() {
-    return new Layer.FileSystem(
+    return new FileSystem(
         name("store"),
         new Below.OnLayer(name("r0")),
         List.of(),
@@ -285,7 +289,7 @@ class ClusterFileTest {
   private static Layer r0() {
     NodeName node1 = new NodeName("node1");
     NodeName node2 = new NodeName("node2");
-    return new Layer.Drbd(
+    return new Drbd(
         name("r0"),
         new Below.PerNode(
             Map.of(node1, new Below.OnLayer(name("p1")), node2, disk("/dev/disk/by-id/virtio-b"))),
@@ -305,7 +309,7 @@ class ClusterFileTest {
   }
 
   private static Layer p1() {
-    return new Layer.Partition(
+    return new Partition(
         name("p1"),
         disk("/dev/disk/by-id/virtio-a"),
         List.of(new NodeName("node1")),

@@ -9,7 +9,7 @@ import io.cairn.cluster.edit.NameEdit;
 import io.cairn.cluster.grammar.LocalFiles;
 import io.cairn.cluster.yaml.FileText;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.LayerName;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -52,7 +52,7 @@ class ServiceFileTextTest {
   }
 
   private static List<String> texts(Cluster cluster) {
-    return ((Layer.Service) cluster.layer(new LayerName("app")))
+    return ((Service) cluster.layer(new LayerName("app")))
         .files().stream().map(file -> file.text().orElse("unknown")).toList();
   }
 

@@ -7,7 +7,7 @@ import io.cairn.cluster.ParseResult;
 import io.cairn.drill.AcknowledgedWrites.Answer;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.time.Duration;
@@ -54,7 +54,7 @@ class DrillTest {
 
   private static Drill drill(String failover, Failure failure) {
     Cluster cluster = cluster(failover);
-    Layer.Drbd resource = (Layer.Drbd) cluster.layer(new LayerName("r0"));
+    Drbd resource = (Drbd) cluster.layer(new LayerName("r0"));
     return new Drill(cluster, failure, N1, List.of(resource));
   }
 
@@ -68,7 +68,7 @@ class DrillTest {
   @Test
   void aDiskWithExternalMetadataIsAttachedThroughItsCheck() {
     Cluster cluster = cluster("manual", ", metadata: /dev/disk/by-id/virtio-meta");
-    Layer.Drbd resource = (Layer.Drbd) cluster.layer(new LayerName("r0"));
+    Drbd resource = (Drbd) cluster.layer(new LayerName("r0"));
     Step step = new Drill(cluster, Failure.DISK, N1, List.of(resource)).steps().getFirst();
 
     assertThat(step.commands().getFirst().toShell())
@@ -106,7 +106,7 @@ class DrillTest {
               r1: { type: drbd, over: /dev/disk/by-id/virtio-b, nodes: [n2, n3] }
             failover: automatic
             """);
-    List<Layer.Drbd> inUse = List.of((Layer.Drbd) three.layer(new LayerName("r0")));
+    List<Drbd> inUse = List.of((Drbd) three.layer(new LayerName("r0")));
     assertThat(new Drill(three, Failure.LINKS, N1, inUse).end()).isEqualTo(Drill.End.ANY_NODE);
     assertThat(drill("automatic", Failure.LINKS).end()).isEqualTo(Drill.End.SAME_NODE);
   }
@@ -139,7 +139,7 @@ class DrillTest {
             networks: { lan: { subnet: 10.1.0.0/24, interface: eth0 } }
             layers: { r0: { type: drbd, over: /dev/disk/by-id/virtio-a } }
             """);
-    List<Layer.Drbd> inUse = List.of((Layer.Drbd) one.layer(new LayerName("r0")));
+    List<Drbd> inUse = List.of((Drbd) one.layer(new LayerName("r0")));
     assertThat(new Drill(one, Failure.LAN, N1, inUse).impossible()).isPresent();
   }
 

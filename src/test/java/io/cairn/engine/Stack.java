@@ -19,6 +19,7 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
@@ -411,7 +412,7 @@ public final class Stack {
 
     @Override
     public boolean owns(Layer layer) {
-      return layer instanceof Layer.Drbd;
+      return layer instanceof Drbd;
     }
 
     @Override
@@ -435,9 +436,7 @@ public final class Stack {
     @Override
     public Optional<DevicePath> device(Layer layer, NodeName node, Context context) {
       List<Layer> all =
-          context.cluster().layers().values().stream()
-              .filter(Layer.Drbd.class::isInstance)
-              .toList();
+          context.cluster().layers().values().stream().filter(Drbd.class::isInstance).toList();
       return Optional.of(new DevicePath("/dev/drbd" + all.indexOf(layer)));
     }
 

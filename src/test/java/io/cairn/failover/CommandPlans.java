@@ -10,7 +10,7 @@ import io.cairn.engine.pacemaker.WitnessBlock;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Host;
@@ -70,14 +70,14 @@ final class CommandPlans {
   private record Question(Request request, List<Map<String, String>> replies, String log) {}
 
   private final Cluster cluster;
-  private final Layer.Drbd resource;
+  private final Drbd resource;
   private final Context recorded;
   private final Product product;
   private final Map<Question, List<PlannedStep>> plans = new HashMap<>();
 
   CommandPlans(Cluster cluster, Product product) throws IOException {
     this.cluster = cluster;
-    this.resource = (Layer.Drbd) cluster.layer(new LayerName("r0"));
+    this.resource = (Drbd) cluster.layer(new LayerName("r0"));
     this.recorded = PlanCasesTest.context(Design.CASE);
     this.product = product;
   }
@@ -137,7 +137,7 @@ final class CommandPlans {
     return steps.stream().filter(step -> step.id().contains("/" + verb + "@")).toList();
   }
 
-  private List<Step> failover(Context context, String log, Set<Layer.Drbd> loss) {
+  private List<Step> failover(Context context, String log, Set<Drbd> loss) {
     ClusterConnection site =
         new ClusterConnection(
             cluster,

@@ -52,8 +52,8 @@ class MobilityTest {
     return CLUSTER.mobility(CLUSTER.layer(new LayerName(layer)));
   }
 
-  private static Layer.Drbd resource(String name) {
-    return (Layer.Drbd) CLUSTER.layer(new LayerName(name));
+  private static Drbd resource(String name) {
+    return (Drbd) CLUSTER.layer(new LayerName(name));
   }
 
   private static Cluster parsed(String text) {

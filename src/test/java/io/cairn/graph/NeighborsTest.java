@@ -24,7 +24,7 @@ class NeighborsTest {
           .cluster();
 
   /** The group and its volume stand in for two layers that pass their size through. */
-  private final Neighbors neighbors = new Neighbors(cluster, Layer.Lvm.class::isInstance);
+  private final Neighbors neighbors = new Neighbors(cluster, LvmLayer.class::isInstance);
 
   @Test
   void looksUpThroughIntermediatesAndStopsAtTheConsumer() {

@@ -115,7 +115,7 @@ class VgLayoutTest {
   }
 
   private static Layer volume(String name, String size, Optional<Cache> cache) {
-    return new Layer.LogicalVolume(
+    return new LogicalVolume(
         new LayerName(name),
         GROUP,
         List.of(),
@@ -126,7 +126,7 @@ class VgLayoutTest {
   }
 
   private static Layer pool(String name, String size, Optional<Size> metadata) {
-    return new Layer.ThinPool(
+    return new ThinPool(
         new LayerName(name),
         GROUP,
         List.of(),

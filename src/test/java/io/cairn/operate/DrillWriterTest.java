@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.nio.file.Files;
@@ -24,8 +24,8 @@ class DrillWriterTest {
       layers: { data: { type: ext4, over: /dev/disk/by-id/virtio-data, mount: /srv/data } }
       """;
 
-  private final Layer.FileSystem data =
-      (Layer.FileSystem)
+  private final FileSystem data =
+      (FileSystem)
           ((ParseResult.Parsed) ClusterFile.parse("test.yaml", FILE))
               .file()
               .cluster()

@@ -6,8 +6,8 @@ import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
 import io.cairn.engine.drbd.state.LastContact;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;
-import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,8 +34,8 @@ class GroupContactTest {
         Files.readString(Path.of("src/test/resources/cases/cluster/resource-group/cluster.yaml"));
     Cluster cluster =
         ((ParseResult.Parsed) ClusterFile.parse("cluster.yaml", text)).file().cluster();
-    DrbdGroup group = cluster.groupOf((Layer.Drbd) cluster.layer(new LayerName("r0")));
-    Map<Layer.Drbd, LastContact> contacts = new HashMap<>();
+    DrbdGroup group = cluster.groupOf((Drbd) cluster.layer(new LayerName("r0")));
+    Map<Drbd, LastContact> contacts = new HashMap<>();
     contacts.put(group.first(), new LastContact(first, Duration.ZERO, LastContact.End.REPLICATION));
     contacts.put(group.last(), new LastContact(last, Duration.ZERO, LastContact.End.REPLICATION));
     contacts.values().removeIf(contact -> contact.at().isEmpty());

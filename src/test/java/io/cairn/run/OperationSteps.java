@@ -15,7 +15,9 @@ import io.cairn.engine.snapshot.Snapshot;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.handover.ReleasePlanner;
@@ -117,10 +119,10 @@ final class OperationSteps {
   }
 
   private void move(Layer layer, NodeName to) {
-    if (layer instanceof Layer.Address address && AddressMove.isMovable(layer, cluster)) {
+    if (layer instanceof Vip address && AddressMove.isMovable(layer, cluster)) {
       steps.addAll(new AddressMove(address, context).steps(to));
     }
-    if (layer instanceof Layer.Drbd
+    if (layer instanceof Drbd
         && Move.plan(context, layer, to, Move.Mode.LIVE)
             instanceof Move.Feasibility.Possible move) {
       add(move.plan());
@@ -135,7 +137,7 @@ final class OperationSteps {
         instanceof NodeReplacement.DeviceRemoval.Possible removal) {
       add(removal.plan());
     }
-    if (layer instanceof Layer.Drbd resource) {
+    if (layer instanceof Drbd resource) {
       var word =
           new ManualFailover.Word(context.observed().unreachable().keySet(), Set.of(resource));
       if (ManualFailover.plan(offline, context, layer, node, word)

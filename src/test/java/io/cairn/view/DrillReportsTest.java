@@ -12,7 +12,7 @@ import io.cairn.drill.DrillResult;
 import io.cairn.drill.Failure;
 import io.cairn.drill.ServiceClient;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
@@ -50,7 +50,7 @@ class DrillReportsTest {
 
   private static List<DrillResult> drills() throws IOException {
     Cluster cluster = cluster();
-    Layer.Drbd resource = (Layer.Drbd) cluster.layer(new LayerName("r0"));
+    Drbd resource = (Drbd) cluster.layer(new LayerName("r0"));
     LayerName data = new LayerName("data");
     DrillResult passed =
         new DrillResult(

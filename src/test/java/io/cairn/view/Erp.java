@@ -3,7 +3,10 @@ package io.cairn.view;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.ContainerContents;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.Privilege;
 import io.cairn.graph.name.ClusterName;
 import io.cairn.graph.name.DevicePath;
@@ -67,7 +70,7 @@ public final class Erp {
   }
 
   public static Layer drbd(String name, Below over, List<NodeName> nodes, NodeName prefer) {
-    return new Layer.Drbd(
+    return new Drbd(
         layer(name),
         over,
         nodes,
@@ -79,7 +82,7 @@ public final class Erp {
   }
 
   public static Layer btrfs(String name, String over) {
-    return new Layer.FileSystem(
+    return new FileSystem(
         layer(name),
         on(over),
         List.of(),
@@ -90,7 +93,7 @@ public final class Erp {
   }
 
   public static Layer lxc(String name, String over, String address) {
-    return new Layer.Lxc(
+    return new Lxc(
         layer(name),
         on(over),
         "debian/13",

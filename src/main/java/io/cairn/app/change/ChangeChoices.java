@@ -5,6 +5,7 @@ import io.cairn.engine.LayerState;
 import io.cairn.engine.address.AddressMove;
 import io.cairn.engine.backup.BackupOperations;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -51,7 +52,7 @@ public record ChangeChoices(
     return cluster.layers().values().stream()
         .filter(
             layer ->
-                (layer instanceof Layer.Drbd resource && !resource.isShared())
+                (layer instanceof Drbd resource && !resource.isShared())
                     || AddressMove.isMovable(layer, cluster))
         .flatMap(
             layer ->

@@ -9,8 +9,11 @@ import io.cairn.cluster.yaml.Value;
 import io.cairn.cluster.yaml.YamlDocument;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.RouteHook;
+import io.cairn.graph.Service;
 import io.cairn.graph.ServiceFile;
+import io.cairn.graph.Vip;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -84,13 +87,13 @@ public final class FromEdit {
   }
 
   private static List<ServiceFile> files(Layer layer) {
-    if (layer instanceof Layer.Lxc container) {
+    if (layer instanceof Lxc container) {
       return container.contents().files();
     }
-    if (layer instanceof Layer.Address address) {
+    if (layer instanceof Vip address) {
       return address.route().map(RouteHook::files).orElse(List.of());
     }
-    return layer instanceof Layer.Service service ? service.files() : List.of();
+    return layer instanceof Service service ? service.files() : List.of();
   }
 
   /** All files by their layer's name followed by their path; none if the text has an error. */

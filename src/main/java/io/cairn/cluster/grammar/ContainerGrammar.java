@@ -12,6 +12,7 @@ import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
 import io.cairn.graph.ContainerContents;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.Privilege;
 import io.cairn.graph.ServiceFile;
 import io.cairn.graph.name.LayerName;
@@ -111,7 +112,7 @@ public final class ContainerGrammar {
 
   private static Layer container(LayerName name, Below over, Value.Fields layer) {
     boolean privileged = layer.word("privileged").filter(word -> isTrue(word.text())).isPresent();
-    return new Layer.Lxc(
+    return new Lxc(
         name,
         over,
         text(layer, "image"),

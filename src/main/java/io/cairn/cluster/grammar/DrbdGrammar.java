@@ -9,6 +9,7 @@ import static io.cairn.cluster.grammar.LayerGrammar.typeKey;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Readiness;
 import io.cairn.graph.name.LayerName;
@@ -145,7 +146,7 @@ public final class DrbdGrammar {
   private DrbdGrammar() {}
 
   private static Layer resource(LayerName name, Below over, Value.Fields layer) {
-    return new Layer.Drbd(
+    return new Drbd(
         name,
         over,
         FieldValues.nodes(layer),

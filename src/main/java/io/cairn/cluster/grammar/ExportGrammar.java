@@ -3,6 +3,7 @@ package io.cairn.cluster.grammar;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
+import io.cairn.graph.Export;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Manual;
 import io.cairn.graph.Share;
@@ -203,7 +204,7 @@ public final class ExportGrammar {
   private static Layer nfs(LayerName name, Below over, Value.Fields layer) {
     List<Subnet> clients =
         FieldValues.texts(layer, "clients").stream().map(ExportGrammar::client).distinct().toList();
-    return new Layer.Export(
+    return new Export(
         name,
         over,
         new Share.Nfs(
@@ -221,12 +222,12 @@ public final class ExportGrammar {
   }
 
   private static Layer smb(LayerName name, Below over, Value.Fields layer) {
-    return new Layer.Export(
+    return new Export(
         name, over, new Share.Smb(directory(name, layer), FieldValues.texts(layer, "users")));
   }
 
   private static Layer iscsi(LayerName name, Below over, Value.Fields layer) {
-    return new Layer.Export(
+    return new Export(
         name,
         over,
         new Share.Iscsi(

@@ -2,6 +2,7 @@ package io.cairn.cluster.grammar;
 
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
+import io.cairn.graph.ExistingLayer;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
@@ -46,7 +47,7 @@ public final class FieldValues {
   }
 
   static Layer existing(LayerName name, Below over, Value.Fields layer, ExistingDevice kind) {
-    return new Layer.Existing(name, over, nodes(layer), kind);
+    return new ExistingLayer(name, over, nodes(layer), kind);
   }
 
   static List<SnapshotSchedule> snapshots(Value.Fields layer) {

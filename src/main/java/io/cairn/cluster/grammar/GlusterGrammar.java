@@ -3,6 +3,7 @@ package io.cairn.cluster.grammar;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
+import io.cairn.graph.GlusterMount;
 import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
@@ -97,12 +98,12 @@ public final class GlusterGrammar {
     SequencedMap<LayerName, Layer> all = new LinkedHashMap<>();
     layers.forEach(
         (name, layer) -> {
-          if (layer instanceof Layer.GlusterMount mount) {
+          if (layer instanceof GlusterMount mount) {
             GlusterVolume volume = volume(mount, Objects.requireNonNull(said.get(name.text())));
             all.put(volume.name(), volume);
             all.put(
                 name,
-                new Layer.GlusterMount(
+                new GlusterMount(
                     name,
                     new Below.OnLayer(volume.name()),
                     mount.declaredNodes(),
@@ -115,7 +116,7 @@ public final class GlusterGrammar {
     return all;
   }
 
-  private static GlusterVolume volume(Layer.GlusterMount mount, Value.Fields said) {
+  private static GlusterVolume volume(GlusterMount mount, Value.Fields said) {
     return new GlusterVolume(
         new LayerName(mount.name() + VOLUME),
         mount.over(),
@@ -132,7 +133,7 @@ public final class GlusterGrammar {
   }
 
   private static Layer mount(LayerName name, Below over, Value.Fields layer) {
-    return new Layer.GlusterMount(
+    return new GlusterMount(
         name,
         over,
         FieldValues.texts(layer, "clients").stream().map(NodeName::new).toList(),

@@ -3,7 +3,9 @@ package io.cairn.cluster.grammar;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Partition;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.policy.SnapshotSchedule;
 import io.cairn.graph.storage.ExistingDevice;
@@ -73,7 +75,7 @@ public final class LayerGrammar {
                       layer,
                       new ExistingDevice.Partition(
                           Integer.parseInt(FieldValues.text(layer, "number"))))
-                  : new Layer.Partition(
+                  : new Partition(
                       name, over, FieldValues.nodes(layer), FieldValues.size(layer, "size")));
 
   static final LayerType BTRFS = fileSystem("btrfs", LayerPages.BTRFS, withSnapshots());
@@ -161,7 +163,7 @@ public final class LayerGrammar {
   }
 
   private static Layer fileSystem(LayerName name, Below over, Value.Fields layer) {
-    return new Layer.FileSystem(
+    return new FileSystem(
         name,
         over,
         FieldValues.nodes(layer),

@@ -1,5 +1,6 @@
 package io.cairn.cluster.grammar;
 
+import io.cairn.graph.ExistingLayer;
 import io.cairn.graph.Layer;
 import java.util.List;
 
@@ -22,7 +23,7 @@ public record LayerPage(
   /** The page of the layer's type. Most of its prose does not hold for an existing device. */
   public static LayerPage of(Layer layer) {
     LayerPage page = LayerGrammar.type(layer.type()).page();
-    return layer instanceof Layer.Existing
+    return layer instanceof ExistingLayer
         ? new LayerPage(
             page.title(),
             "A device that was there before Cairn: the layer has `existing: true`.",

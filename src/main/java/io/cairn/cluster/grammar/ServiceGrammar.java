@@ -4,7 +4,9 @@ import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.SiteAddresses;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.LayerName;
 import java.util.List;
 
@@ -161,7 +163,7 @@ final class ServiceGrammar {
 
   private static Layer address(LayerName name, Below over, Value.Fields layer) {
     DraftAddress sites = new DraftAddress(layer);
-    return new Layer.Address(
+    return new Vip(
         name,
         over,
         new SiteAddresses(sites.first(), sites.byNode()),
@@ -171,7 +173,7 @@ final class ServiceGrammar {
   }
 
   private static Layer service(LayerName name, Below over, Value.Fields layer) {
-    return new Layer.Service(
+    return new Service(
         name,
         over,
         FieldValues.nodes(layer),

@@ -2,6 +2,7 @@ package io.cairn.cluster.grammar;
 
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NetworkName;
@@ -51,14 +52,14 @@ public final class StackedResourceExpansion {
     for (Layer layer : plain.layers().values()) {
       Optional<IpAddress> address = Optional.ofNullable(addresses.get(layer.name()));
       List<NodeName> nodes = plain.nodesOf(layer);
-      if (layer instanceof Layer.Drbd drbd && address.isPresent() && nodes.size() == NODES) {
-        Optional<Layer.Drbd> named = named(drbd, plain);
+      if (layer instanceof Drbd drbd && address.isPresent() && nodes.size() == NODES) {
+        Optional<Drbd> named = named(drbd, plain);
         if (named.isPresent()) {
           layers.put(
               layer.name(),
               over(named.get(), drbd, plain, address.get(), maxLag.apply(layer.name())));
         } else {
-          Layer.Drbd lower = lower(drbd, nodes.subList(0, 2));
+          Drbd lower = lower(drbd, nodes.subList(0, 2));
           layers.put(lower.name(), lower);
           layers.put(
               layer.name(),
@@ -72,22 +73,18 @@ public final class StackedResourceExpansion {
   }
 
   /** The lower resource, if the file declares it as a layer. */
-  private static Optional<Layer.Drbd> named(Layer.Drbd declared, Cluster plain) {
+  private static Optional<Drbd> named(Drbd declared, Cluster plain) {
     return plain.lowerLayers(declared).stream()
-        .flatMap(below -> below instanceof Layer.Drbd drbd ? Stream.of(drbd) : Stream.empty())
+        .flatMap(below -> below instanceof Drbd drbd ? Stream.of(drbd) : Stream.empty())
         .findFirst();
   }
 
   /** Lists the pair first, as for an implicit lower resource. */
-  private static Layer.Drbd over(
-      Layer.Drbd lower,
-      Layer.Drbd declared,
-      Cluster plain,
-      IpAddress address,
-      Optional<Duration> maxLag) {
+  private static Drbd over(
+      Drbd lower, Drbd declared, Cluster plain, IpAddress address, Optional<Duration> maxLag) {
     List<NodeName> nodes = new ArrayList<>(plain.nodesOf(lower));
     plain.nodesOf(declared).stream().filter(node -> !nodes.contains(node)).forEach(nodes::add);
-    return new Layer.Drbd(
+    return new Drbd(
         declared.name(),
         declared.over(),
         nodes,
@@ -98,8 +95,8 @@ public final class StackedResourceExpansion {
         Optional.of(new NearPair(lower.name(), address, maxLag)));
   }
 
-  private static Layer.Drbd lower(Layer.Drbd declared, List<NodeName> pair) {
-    return new Layer.Drbd(
+  private static Drbd lower(Drbd declared, List<NodeName> pair) {
+    return new Drbd(
         lower(declared.name()),
         declared.over(),
         pair,
@@ -117,18 +114,14 @@ public final class StackedResourceExpansion {
         Optional.empty());
   }
 
-  private static Layer.Drbd upper(
-      Layer.Drbd declared,
-      Cluster plain,
-      LayerName lower,
-      IpAddress address,
-      Optional<Duration> maxLag) {
+  private static Drbd upper(
+      Drbd declared, Cluster plain, LayerName lower, IpAddress address, Optional<Duration> maxLag) {
     List<NodeName> nodes = plain.nodesOf(declared);
     NodeName far = nodes.getLast();
     Map<NodeName, Below.Local> over = new LinkedHashMap<>();
     nodes.subList(0, 2).forEach(node -> over.put(node, new Below.OnLayer(lower)));
     over.put(far, declared.over().on(far).getFirst());
-    return new Layer.Drbd(
+    return new Drbd(
         declared.name(),
         new Below.PerNode(over),
         nodes,

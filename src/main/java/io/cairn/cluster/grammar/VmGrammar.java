@@ -6,6 +6,7 @@ import io.cairn.graph.Below;
 import io.cairn.graph.Firmware;
 import io.cairn.graph.GuestNic;
 import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmType;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NetworkName;
@@ -186,7 +187,7 @@ final class VmGrammar {
   private VmGrammar() {}
 
   private static Layer machine(LayerName name, Below over, VmType by, Value.Fields layer) {
-    return new Layer.Machine(
+    return new VirtualMachine(
         name,
         over,
         by,

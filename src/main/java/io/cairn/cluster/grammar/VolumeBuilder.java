@@ -8,7 +8,9 @@ import static io.cairn.cluster.grammar.FieldValues.text;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cache;
-import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.ThinVolume;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.storage.AutoExtend;
 import io.cairn.graph.storage.VolumeSize;
@@ -19,8 +21,8 @@ import java.util.Optional;
 public final class VolumeBuilder {
   private VolumeBuilder() {}
 
-  static Layer.LogicalVolume volume(LayerName name, Below over, Value.Fields layer) {
-    return new Layer.LogicalVolume(
+  static LogicalVolume volume(LayerName name, Below over, Value.Fields layer) {
+    return new LogicalVolume(
         name,
         over,
         nodes(layer),
@@ -30,8 +32,8 @@ public final class VolumeBuilder {
         FieldValues.layer(layer, "was"));
   }
 
-  static Layer.ThinPool pool(LayerName name, Below over, Value.Fields layer) {
-    return new Layer.ThinPool(
+  static ThinPool pool(LayerName name, Below over, Value.Fields layer) {
+    return new ThinPool(
         name,
         over,
         nodes(layer),
@@ -46,8 +48,8 @@ public final class VolumeBuilder {
         FieldValues.layer(layer, "was"));
   }
 
-  static Layer.ThinVolume thin(LayerName name, Below over, Value.Fields layer) {
-    return new Layer.ThinVolume(
+  static ThinVolume thin(LayerName name, Below over, Value.Fields layer) {
+    return new ThinVolume(
         name,
         over,
         nodes(layer),

@@ -7,7 +7,8 @@ import static io.cairn.cluster.grammar.LayerGrammar.snapshots;
 import static io.cairn.cluster.grammar.LayerGrammar.typeKey;
 
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Raid;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.storage.AutoExtend;
 import io.cairn.graph.storage.ExistingDevice;
 import io.cairn.graph.storage.RaidLevel;
@@ -82,7 +83,7 @@ final class VolumeGrammar {
               .instead("over", "existing"),
           VolumePages.GROUP,
           (name, over, layer) ->
-              new Layer.VolumeGroup(name, over, FieldValues.nodes(layer), Draft.isExisting(layer)));
+              new VolumeGroup(name, over, FieldValues.nodes(layer), Draft.isExisting(layer)));
 
   static final LayerType VOLUME =
       new LayerType(
@@ -202,7 +203,7 @@ final class VolumeGrammar {
         (name, over, layer) ->
             Draft.isExisting(layer)
                 ? FieldValues.existing(name, over, layer, new ExistingDevice.Array(level))
-                : new Layer.Raid(name, over, FieldValues.nodes(layer), level));
+                : new Raid(name, over, FieldValues.nodes(layer), level));
   }
 
   private static Key was() {

@@ -7,7 +7,7 @@ import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.diagnostic.ProblemCode;
-import io.cairn.graph.Layer;
+import io.cairn.graph.ThinPool;
 import io.cairn.graph.VgLayout;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.unit.Extents;
@@ -140,7 +140,7 @@ final class CapacityChecks {
       return;
     }
     boolean grows =
-        GraphBuilder.layer(pool, declared) instanceof Layer.ThinPool thinPool
+        GraphBuilder.layer(pool, declared) instanceof ThinPool thinPool
             && thinPool.autoExtend().isOn();
     Extents most = grows ? part.data().plus(division.left()) : part.data();
     Extents seeming = Extents.NONE;

@@ -10,8 +10,8 @@ import io.cairn.diagnostic.ProblemCode;
 import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.ComposeProject.Published;
-import io.cairn.graph.Layer;
 import io.cairn.graph.Readiness;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.net.Endpoint;
 import io.cairn.graph.net.IpAddress;
@@ -58,8 +58,8 @@ public record ComposePortChecks(Draft draft, Cluster cluster, Problems problems)
   private Stream<Listener> services(Application application) {
     Optional<IpAddress> address = cluster.floatingIp(application);
     return cluster.bottomUp().stream()
-        .filter(Layer.Service.class::isInstance)
-        .map(Layer.Service.class::cast)
+        .filter(Service.class::isInstance)
+        .map(Service.class::cast)
         .filter(service -> address.isPresent() && cluster.floatingIp(service).equals(address))
         .flatMap(
             service ->

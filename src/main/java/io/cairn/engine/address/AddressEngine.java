@@ -19,6 +19,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Mobility;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 import java.time.Duration;
@@ -39,7 +40,7 @@ public final class AddressEngine implements Activatable, Alerting, Monitored {
 
   @Override
   public boolean owns(Layer layer) {
-    return layer instanceof Layer.Address;
+    return layer instanceof Vip;
   }
 
   @Override
@@ -65,7 +66,7 @@ public final class AddressEngine implements Activatable, Alerting, Monitored {
    */
   @Override
   public Optional<HealthCheck> healthCheck(Layer layer, NodeName node, Cluster cluster) {
-    Layer.Address address = address(layer);
+    Vip address = address(layer);
     if (!(cluster.mobility(layer) instanceof Mobility.MovesWith)
         || address
             .sites()
@@ -85,7 +86,7 @@ public final class AddressEngine implements Activatable, Alerting, Monitored {
   @Override
   public List<Probe> probes(Cluster cluster, NodeName node) {
     List<Probe> probes = new ArrayList<>();
-    for (Layer.Address layer : on(cluster.bottomUpOn(node))) {
+    for (Vip layer : on(cluster.bottomUpOn(node))) {
       String unit = AddressUnit.name(layer, cluster);
       probes.add(Probe.file(Units.path(unit)));
       layer
@@ -128,8 +129,7 @@ public final class AddressEngine implements Activatable, Alerting, Monitored {
                 .toList());
   }
 
-  private static List<Step> steps(
-      Layer.Address layer, NodeName node, NodeFacts facts, Context context) {
+  private static List<Step> steps(Vip layer, NodeName node, NodeFacts facts, Context context) {
     if (!context.cluster().isShared(layer)) {
       return new AddressPlanner(layer, node, context).steps(facts);
     }
@@ -138,7 +138,7 @@ public final class AddressEngine implements Activatable, Alerting, Monitored {
     return steps;
   }
 
-  private static Balancer balancer(Layer.Address layer, Context context) {
+  private static Balancer balancer(Vip layer, Context context) {
     return new Balancer(layer, new SharedAddress(layer, context).number(), context);
   }
 
@@ -165,7 +165,7 @@ public final class AddressEngine implements Activatable, Alerting, Monitored {
   @Override
   public List<Finding> check(Context context) {
     List<Finding> findings = new ArrayList<>();
-    for (Layer.Address layer : on(context.cluster().bottomUp())) {
+    for (Vip layer : on(context.cluster().bottomUp())) {
       for (NodeName node : context.cluster().nodesOf(layer)) {
         context
             .facts(node)
@@ -185,7 +185,7 @@ public final class AddressEngine implements Activatable, Alerting, Monitored {
         .toList();
   }
 
-  private static Optional<Finding> tooMany(Layer.Address layer) {
+  private static Optional<Finding> tooMany(Vip layer) {
     return layer.balance().size() <= Balancer.MOST
         ? Optional.empty()
         : Optional.of(
@@ -264,15 +264,12 @@ public final class AddressEngine implements Activatable, Alerting, Monitored {
         .toList();
   }
 
-  private static List<Layer.Address> on(List<Layer> layers) {
-    return layers.stream()
-        .filter(Layer.Address.class::isInstance)
-        .map(Layer.Address.class::cast)
-        .toList();
+  private static List<Vip> on(List<Layer> layers) {
+    return layers.stream().filter(Vip.class::isInstance).map(Vip.class::cast).toList();
   }
 
-  private static Layer.Address address(Layer layer) {
-    if (layer instanceof Layer.Address address) {
+  private static Vip address(Layer layer) {
+    if (layer instanceof Vip address) {
       return address;
     }
     throw new IllegalArgumentException("This is a bug in Cairn: no address: " + layer.name());

@@ -5,7 +5,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.fact.NodeFacts;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;
 import java.util.List;
@@ -20,11 +20,11 @@ import java.util.Optional;
  * @param result how the unit last ended
  */
 record AddressFacts(boolean isThere, String unitState, boolean enabled, String result) {
-  static String probe(Layer.Address layer) {
+  static String probe(Vip layer) {
     return "address:" + layer.name();
   }
 
-  static AddressFacts of(Layer.Address layer, NodeFacts facts) {
+  static AddressFacts of(Vip layer, NodeFacts facts) {
     List<String> lines =
         facts
             .reply(probe(layer))
@@ -43,7 +43,7 @@ record AddressFacts(boolean isThere, String unitState, boolean enabled, String r
         : new AddressFacts(false, "unknown", false, "");
   }
 
-  static LayerState state(Layer.Address layer, NodeName node, Context context) {
+  static LayerState state(Vip layer, NodeName node, Context context) {
     Optional<NodeFacts> answer = context.facts(node);
     if (answer.isEmpty()) {
       return state(layer, node, Health.UNKNOWN, Activity.UNKNOWN, "the node does not answer");
@@ -89,7 +89,7 @@ record AddressFacts(boolean isThere, String unitState, boolean enabled, String r
   }
 
   private static LayerState state(
-      Layer.Address layer, NodeName node, Health health, Activity activity, String detail) {
+      Vip layer, NodeName node, Health health, Activity activity, String detail) {
     return new LayerState(
         layer.name(), node, health, activity, detail, Optional.empty(), List.of());
   }

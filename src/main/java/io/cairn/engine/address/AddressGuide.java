@@ -2,12 +2,12 @@ package io.cairn.engine.address;
 
 import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerSizes;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.LayerName;
 import java.util.List;
 import java.util.Optional;
 
-record AddressGuide(Layer.Address layer) implements LayerGuide {
+record AddressGuide(Vip layer) implements LayerGuide {
   @Override
   public List<String> size(LayerSizes measure) {
     return List.of("A floating IP uses no disk space.");

@@ -6,8 +6,8 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
 import io.cairn.graph.Sha256;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 
@@ -17,7 +17,7 @@ import java.util.List;
  * KeepConfiguration= would prevent that, but also keep the addresses that the administrator has
  * removed from a .network file.
  */
-record AddressKeeper(Layer.Address layer, NodeName node, Cluster cluster) {
+record AddressKeeper(Vip layer, NodeName node, Cluster cluster) {
   /** Begins the probe's line, which only a node with systemd-networkd or this unit prints. */
   static final String LINE = "keeper ";
 

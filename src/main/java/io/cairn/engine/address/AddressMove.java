@@ -10,6 +10,7 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.Optional;
  * The move of a floating IP over a service without storage. Cairn raises the target's VRRP
  * priority, and keepalived moves the address; the service keeps running on all nodes.
  */
-public record AddressMove(Layer.Address layer, Context context) {
+public record AddressMove(Vip layer, Context context) {
   /** More than the priorities of the nodes differ, and less than a failed check takes away. */
   private static final int BONUS = 50;
 
@@ -28,13 +29,13 @@ public record AddressMove(Layer.Address layer, Context context) {
 
   /** Whether the layer is such a floating IP. */
   public static boolean isMovable(Layer layer, Cluster cluster) {
-    return layer instanceof Layer.Address && cluster.isWithoutStorage(layer);
+    return layer instanceof Vip && cluster.isWithoutStorage(layer);
   }
 
   /**
    * The file whose number keepalived adds to the node's priority (keepalived.conf(5), track_file).
    */
-  static String bonusFile(Layer.Address layer) {
+  static String bonusFile(Vip layer) {
     return "/var/lib/cairn/address-" + layer.name() + ".priority";
   }
 

@@ -13,14 +13,14 @@ import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** The planner for one floating IP on one node. */
-record AddressPlanner(Layer.Address layer, NodeName node, Context context) {
+record AddressPlanner(Vip layer, NodeName node, Context context) {
   private Cluster cluster() {
     return context.cluster();
   }

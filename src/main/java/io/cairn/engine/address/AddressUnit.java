@@ -3,7 +3,7 @@ package io.cairn.engine.address;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import java.util.Optional;
@@ -17,17 +17,17 @@ final class AddressUnit {
 
   private AddressUnit() {}
 
-  static String name(Layer.Address layer, Cluster cluster) {
+  static String name(Vip layer, Cluster cluster) {
     return Units.active(layer, cluster).orElseThrow();
   }
 
   /** The address in ip-address(8) syntax: {@code 10.1.0.30/24 dev br0}. */
-  static String onInterface(Layer.Address layer, NodeName node, Cluster cluster) {
+  static String onInterface(Vip layer, NodeName node, Cluster cluster) {
     return layer.sites().addressOn(node) + " dev " + layer.sites().deviceOn(node, cluster);
   }
 
   /** Shell that succeeds if the address is on its interface. */
-  static String check(Layer.Address layer, NodeName node, Cluster cluster) {
+  static String check(Vip layer, NodeName node, Cluster cluster) {
     return """
         [ -n "$(ip -oneline address show dev %2$s to %1$s%3$s 2> /dev/null)" ] || { echo '%1$s is not on %2$s' >&2; exit 1; }"""
         .formatted(
@@ -42,7 +42,7 @@ final class AddressUnit {
     return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
   }
 
-  static ManagedFile file(Layer.Address layer, NodeName node, Cluster cluster) {
+  static ManagedFile file(Vip layer, NodeName node, Cluster cluster) {
     String below =
         Units.below(layer, cluster)
             .map(unit -> "Requires=%1$s\nAfter=%1$s\n".formatted(unit))
@@ -77,7 +77,7 @@ final class AddressUnit {
    * Linux deletes all IPv4 addresses of a subnet with the first one (net/ipv4/devinet.c,
    * __inet_del_ifa).
    */
-  private static String keepOthers(Layer.Address layer, NodeName node, Cluster cluster) {
+  private static String keepOthers(Vip layer, NodeName node, Cluster cluster) {
     return layer.sites().addressOn(node).address().isIpv4()
         ? "ExecStop=-/sbin/sysctl --quiet net/ipv4/conf/%s/promote_secondaries=1\n"
             .formatted(layer.sites().deviceOn(node, cluster))
@@ -85,7 +85,7 @@ final class AddressUnit {
   }
 
   /** The unit's start commands as shell, for when the unit is active but the address is missing. */
-  static String restore(Layer.Address layer, NodeName node, Cluster cluster) {
+  static String restore(Vip layer, NodeName node, Cluster cluster) {
     return start(layer, node, cluster)
         .replace("$$", "$")
         .replaceAll("(?m)^ExecStart\\w*=-(.*)$", "{ $1 || true; }")
@@ -99,7 +99,7 @@ final class AddressUnit {
   // are five,
   // as in IPaddr2 (arp_count): a router that misses them all may keep the old MAC address for
   // hours.
-  private static String start(Layer.Address layer, NodeName node, Cluster cluster) {
+  private static String start(Vip layer, NodeName node, Cluster cluster) {
     if (layer.sites().networkOn(node).isEmpty()) {
       return "ExecStart=/sbin/ip address replace " + onInterface(layer, node, cluster) + "\n";
     }

@@ -14,7 +14,7 @@ import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.node.Network;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * <p>The service itself listens on the port, on every address. So traffic to the floating IP is
  * redirected to a port of HAProxy; while HAProxy is not running, the local service answers.
  */
-record Balancer(Layer.Address layer, int number, Context context) {
+record Balancer(Vip layer, int number, Context context) {
   private static final String HOME = "/usr/local/lib/cairn/balance-";
 
   /** Below Linux's ephemeral ports (from 32768), eight for each address. */
@@ -45,19 +45,19 @@ record Balancer(Layer.Address layer, int number, Context context) {
     return context.cluster();
   }
 
-  private static String unit(Layer.Address layer) {
+  private static String unit(Vip layer) {
     return "cairn-balance-" + layer.name() + ".service";
   }
 
-  private static String configuration(Layer.Address layer) {
+  private static String configuration(Vip layer) {
     return HOME + layer.name() + ".cfg";
   }
 
-  private static String detour(Layer.Address layer) {
+  private static String detour(Vip layer) {
     return HOME + layer.name() + ".nft";
   }
 
-  static List<Probe> probes(Layer.Address layer) {
+  static List<Probe> probes(Vip layer) {
     String unit = unit(layer);
     return Stream.of(
             Stream.of(configuration(layer), detour(layer), Units.path(unit)).map(Probe::file),
@@ -74,7 +74,7 @@ record Balancer(Layer.Address layer, int number, Context context) {
         .toList();
   }
 
-  private static String name(Layer.Address layer) {
+  private static String name(Vip layer) {
     return "balance:" + layer.name();
   }
 
@@ -100,7 +100,7 @@ record Balancer(Layer.Address layer, int number, Context context) {
         .toList();
   }
 
-  private static String watch(Layer.Address layer) {
+  private static String watch(Vip layer) {
     return "balance-" + layer.name();
   }
 
@@ -255,7 +255,7 @@ record Balancer(Layer.Address layer, int number, Context context) {
   }
 
   /** Shell that removes the balancer permanently. */
-  static String forgetting(Layer.Address layer) {
+  static String forgetting(Vip layer) {
     return TableWatch.removal(watch(layer))
         + Script.of(
                 """

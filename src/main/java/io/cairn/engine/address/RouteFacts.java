@@ -5,7 +5,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Health;
 import io.cairn.engine.fact.NodeFacts;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.stream.Stream;
@@ -23,7 +23,7 @@ record RouteFacts(Phase phase, String reason) {
     UNKNOWN
   }
 
-  static RouteFacts of(Layer.Address layer, NodeFacts facts) {
+  static RouteFacts of(Vip layer, NodeFacts facts) {
     return facts.reply(AddressFacts.probe(layer)).stream()
         .flatMap(reply -> reply.out().lines())
         .filter(line -> line.startsWith(RouteUnit.LINE))
@@ -65,7 +65,7 @@ record RouteFacts(Phase phase, String reason) {
   }
 
   /** Only warnings: an error would refuse the plan that repairs the route. */
-  List<Finding> findings(Layer.Address layer, NodeName node) {
+  List<Finding> findings(Vip layer, NodeName node) {
     Location at = Location.on(node, layer.name());
     return switch (phase) {
       case ROUTED, PENDING, ABSENT, DISABLED, STOPPED -> List.of();

@@ -19,9 +19,9 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
 import io.cairn.graph.RouteHook;
 import io.cairn.graph.ServiceFile;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,15 +29,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The planner for a floating IP's {@code route} and its files on one node. */
-record RoutePlanner(Layer.Address layer, NodeName node, NodeFacts facts, Context context) {
-  static List<Probe> probes(Layer.Address layer, RouteHook route, NodeName node, Cluster cluster) {
+record RoutePlanner(Vip layer, NodeName node, NodeFacts facts, Context context) {
+  static List<Probe> probes(Vip layer, RouteHook route, NodeName node, Cluster cluster) {
     return Stream.concat(
             new RouteUnit(layer, node, cluster).files(route).stream().map(ManagedFile::probe),
             Stream.of(new Probe(filesProbe(layer), FileFacts.script(route.files()))))
         .toList();
   }
 
-  private static String filesProbe(Layer.Address layer) {
+  private static String filesProbe(Vip layer) {
     return "route-files:" + layer.name();
   }
 

@@ -5,15 +5,15 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
 import io.cairn.graph.RouteHook;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import java.time.Duration;
 import java.util.List;
 
 /** The unit that runs a floating IP's {@code route}. Nothing waits for it or depends on it. */
-record RouteUnit(Layer.Address layer, NodeName node, Cluster cluster) {
+record RouteUnit(Vip layer, NodeName node, Cluster cluster) {
   /** Begins the probe's line, which only a node with the script prints. */
   static final String LINE = "route ";
 

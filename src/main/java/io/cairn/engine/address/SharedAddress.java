@@ -16,8 +16,17 @@ import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
+import io.cairn.graph.GlusterMount;
 import io.cairn.graph.Luks;
+import io.cairn.graph.LvmLayer;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.Service;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
@@ -32,14 +41,14 @@ import java.util.stream.Collectors;
  * A floating IP for a layer that is active on several nodes at once: one of the healthy nodes holds
  * it. Nothing is lost if two hold it for a moment, so it needs no fencing: keepalived(8) decides.
  */
-record SharedAddress(Layer.Address layer, Context context) {
+record SharedAddress(Vip layer, Context context) {
   private static final String HOME = "/usr/local/lib/cairn/address-";
 
   /** All shared floating IPs, in the order of the file. */
-  private static List<Layer.Address> all(Cluster cluster) {
+  private static List<Vip> all(Cluster cluster) {
     return cluster.layers().values().stream()
-        .filter(each -> each instanceof Layer.Address && cluster.isShared(each))
-        .map(Layer.Address.class::cast)
+        .filter(each -> each instanceof Vip && cluster.isShared(each))
+        .map(Vip.class::cast)
         .toList();
   }
 
@@ -56,15 +65,15 @@ record SharedAddress(Layer.Address layer, Context context) {
   }
 
   /** The files that the survey reads for the address, besides its unit. */
-  static List<String> files(Layer.Address layer) {
+  static List<String> files(Vip layer) {
     return List.of(configuration(layer), answers(layer));
   }
 
-  private static String configuration(Layer.Address layer) {
+  private static String configuration(Vip layer) {
     return HOME + layer.name() + ".conf";
   }
 
-  private static String answers(Layer.Address layer) {
+  private static String answers(Vip layer) {
     return HOME + layer.name() + ".sh";
   }
 
@@ -74,7 +83,7 @@ record SharedAddress(Layer.Address layer, Context context) {
    */
   int number() {
     List<Integer> taken = new ArrayList<>();
-    for (Layer.Address each : all(cluster())) {
+    for (Vip each : all(cluster())) {
       byte[] bytes = each.address().address().value().getAddress();
       int number = Math.max(1, bytes[bytes.length - 1] & 0xff);
       while (taken.contains(number)) {
@@ -128,7 +137,7 @@ record SharedAddress(Layer.Address layer, Context context) {
             .flatMap(
                 below ->
                     switch (below) {
-                      case Layer.Service service ->
+                      case Service service ->
                           Optional.of(
                               "systemctl --quiet is-active -- "
                                   + Shell.quote(service.unit())
@@ -136,17 +145,17 @@ record SharedAddress(Layer.Address layer, Context context) {
                                       .map(test -> " && " + test)
                                       .orElse(""))
                               .stream();
-                      case Layer.GlusterMount mount -> mounted(mount.mount()).stream();
-                      case Layer.FileSystem mount when cluster().isShared(mount) ->
+                      case GlusterMount mount -> mounted(mount.mount()).stream();
+                      case FileSystem mount when cluster().isShared(mount) ->
                           mounted(mount.mount()).stream();
-                      case Layer.Existing _,
-                          Layer.Partition _,
-                          Layer.Raid _,
+                      case ExistingLayer _,
+                          Partition _,
+                          Raid _,
                           Luks _,
-                          Layer.Lvm _,
-                          Layer.Drbd _,
-                          Layer.FileSystem _,
-                          Layer.Top _ ->
+                          LvmLayer _,
+                          Drbd _,
+                          FileSystem _,
+                          TopLayer _ ->
                           Optional.<String>empty().stream();
                     })
             .collect(Collectors.joining(" &&\n  "))

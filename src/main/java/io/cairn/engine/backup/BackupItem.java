@@ -3,6 +3,8 @@ package io.cairn.engine.backup;
 import io.cairn.engine.Context;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.FileSystem;
+import io.cairn.graph.GlusterLayer;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LayerTraits;
 import io.cairn.graph.Mobility;
@@ -34,9 +36,9 @@ record BackupItem(Layer layer) {
   static boolean isOne(Layer layer, Cluster cluster) {
     return switch (LayerTraits.backupData(layer)) {
       // a brick is backed up as a part of its volume
-      case FILES -> cluster.above(layer).stream().noneMatch(Layer.Gluster.class::isInstance);
+      case FILES -> cluster.above(layer).stream().noneMatch(GlusterLayer.class::isInstance);
       case NETWORK_FILES -> true;
-      case BOOT_DISK -> !(below(layer, cluster) instanceof Layer.FileSystem);
+      case BOOT_DISK -> !(below(layer, cluster) instanceof FileSystem);
       case BLOCKS -> isInNoOtherBackup(layer, cluster);
       case NONE -> false;
     };

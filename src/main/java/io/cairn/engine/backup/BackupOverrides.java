@@ -4,6 +4,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.Quiescable;
 import io.cairn.engine.Workload;
 import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Backup;
@@ -67,7 +68,7 @@ record BackupOverrides(Context context, Backup backup) {
           .engines()
           .of(user, Quiescable.class)
           .flatMap(engine -> engine.quiesceHooks(user, node, context))
-          .filter(_ -> user instanceof Layer.Machine)
+          .filter(_ -> user instanceof VirtualMachine)
           .ifPresent(
               still -> {
                 variables.put("hold", still.hold());

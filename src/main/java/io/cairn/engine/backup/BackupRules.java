@@ -9,8 +9,19 @@ import io.cairn.engine.Measured;
 import io.cairn.engine.Measured.Measurement;
 import io.cairn.engine.NodeState;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.Luks;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.ThinVolume;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.VirtualMachine;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Backup;
@@ -257,18 +268,12 @@ record BackupRules(Context context, Backup backup) {
 
   private static boolean hasSnapshots(Layer layer, Cluster cluster) {
     return switch (layer) {
-      case Layer.LogicalVolume _, Layer.ThinVolume _ -> true;
-      case Layer.FileSystem files when files.format() == FileSystemFormat.BTRFS -> true;
-      case Layer.FileSystem files when files.format() == FileSystemFormat.GFS2 -> false;
-      case Layer.FileSystem _, Layer.Drbd _, Layer.Machine _ ->
+      case LogicalVolume _, ThinVolume _ -> true;
+      case FileSystem files when files.format() == FileSystemFormat.BTRFS -> true;
+      case FileSystem files when files.format() == FileSystemFormat.GFS2 -> false;
+      case FileSystem _, Drbd _, VirtualMachine _ ->
           hasSnapshots(cluster.lowerLayers(layer), cluster);
-      case Layer.Existing _,
-          Layer.Partition _,
-          Layer.Raid _,
-          Luks _,
-          Layer.VolumeGroup _,
-          Layer.ThinPool _,
-          Layer.Top _ ->
+      case ExistingLayer _, Partition _, Raid _, Luks _, VolumeGroup _, ThinPool _, TopLayer _ ->
           false;
     };
   }

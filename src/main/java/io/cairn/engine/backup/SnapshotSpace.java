@@ -6,8 +6,19 @@ import io.cairn.diagnostic.Location;
 import io.cairn.engine.BlockProvider;
 import io.cairn.engine.Context;
 import io.cairn.graph.Below;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.Luks;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.ThinVolume;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.VirtualMachine;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Backup;
 import io.cairn.graph.storage.FileSystemFormat;
@@ -37,7 +48,7 @@ record SnapshotSpace(Context context, Backup backup, NodeName node) {
             .toList();
     return volumes.stream()
         .flatMap(this::below)
-        .filter(Layer.VolumeGroup.class::isInstance)
+        .filter(VolumeGroup.class::isInstance)
         .distinct()
         .flatMap(
             group ->
@@ -52,22 +63,22 @@ record SnapshotSpace(Context context, Backup backup, NodeName node) {
   /** The thick volume of which a snapshot is taken; none for GFS2, Btrfs or a thin volume. */
   private Stream<Layer> thickVolumes(Layer layer) {
     return switch (layer) {
-      case Layer.LogicalVolume _ -> Stream.of(layer);
-      case Layer.FileSystem files
+      case LogicalVolume _ -> Stream.of(layer);
+      case FileSystem files
           when files.format() == FileSystemFormat.BTRFS
               || files.format() == FileSystemFormat.GFS2 ->
           Stream.of();
       // further disks have backups of their own
-      case Layer.Machine _ -> below(layer).limit(1).flatMap(this::thickVolumes);
-      case Layer.FileSystem _, Layer.Drbd _ -> below(layer).flatMap(this::thickVolumes);
-      case Layer.Existing _,
-          Layer.Partition _,
-          Layer.Raid _,
+      case VirtualMachine _ -> below(layer).limit(1).flatMap(this::thickVolumes);
+      case FileSystem _, Drbd _ -> below(layer).flatMap(this::thickVolumes);
+      case ExistingLayer _,
+          Partition _,
+          Raid _,
           Luks _,
-          Layer.VolumeGroup _,
-          Layer.ThinPool _,
-          Layer.ThinVolume _,
-          Layer.Top _ ->
+          VolumeGroup _,
+          ThinPool _,
+          ThinVolume _,
+          TopLayer _ ->
           Stream.of();
     };
   }

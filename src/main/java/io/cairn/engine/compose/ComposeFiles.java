@@ -5,6 +5,7 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.ComposeApp;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Readiness;
 import io.cairn.graph.net.IpAddress;
@@ -41,10 +42,10 @@ record ComposeFiles(ComposeApp layer, Cluster cluster) {
           "LimitNOFILE=524288",
           "RuntimeDirectoryMode=0700");
 
-  Layer.FileSystem storage() {
+  FileSystem storage() {
     return cluster.lowerLayers(layer).stream()
-        .filter(Layer.FileSystem.class::isInstance)
-        .map(Layer.FileSystem.class::cast)
+        .filter(FileSystem.class::isInstance)
+        .map(FileSystem.class::cast)
         .findFirst()
         .orElseThrow();
   }

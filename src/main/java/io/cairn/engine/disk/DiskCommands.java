@@ -3,7 +3,7 @@ package io.cairn.engine.disk;
 import io.cairn.engine.step.BlankDevice;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Partition;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Script;
@@ -21,7 +21,7 @@ record DiskCommands(DevicePath disk) {
   }
 
   /** A new table with its first partition. */
-  Command first(Layer.Partition layer) {
+  Command first(Partition layer) {
     String freeSectors =
         "$((($(blockdev --getsz %s) - %d) / 2048 * 2048 - 2048))".formatted(quoted(), END);
     return sfdisk("start=2048 room=" + freeSectors, layer, "", "label: gpt\n");
@@ -31,7 +31,7 @@ record DiskCommands(DevicePath disk) {
    * Adds a partition in the largest free range, aligned to 1 MiB. The other partitions may be in
    * use, so the kernel does not reread the table; partx(8) adds the new partition.
    */
-  Command further(Layer.Partition layer) {
+  Command further(Partition layer) {
     String place =
         """
         start=0 room=0 free=2048
@@ -57,7 +57,7 @@ record DiskCommands(DevicePath disk) {
    * defaults and numbers with a unit to the optimal I/O size, which on a RAID controller need not
    * be a whole MiB. Wipes nothing, because only the start of the disk was proven blank.
    */
-  private Command sfdisk(String place, Layer.Partition layer, String options, String label) {
+  private Command sfdisk(String place, Partition layer, String options, String label) {
     return Command.script(
         Script.of(
                 """
@@ -88,7 +88,7 @@ record DiskCommands(DevicePath disk) {
    * start, type, name and ID, writes both GPT headers (the backup at the current end of the disk),
    * and refuses to overlap another partition. partx(8) informs the kernel.
    */
-  Command grow(Layer.Partition layer, Size size) {
+  Command grow(Partition layer, Size size) {
     return Command.script(
         """
         part=$(readlink --canonicalize %2$s)
@@ -100,7 +100,7 @@ record DiskCommands(DevicePath disk) {
   }
 
   /** The partition has this start and size, and no other partition starts before {@code until}. */
-  Guard isAlone(Layer.Partition layer, Size start, Size size, Size until) {
+  Guard isAlone(Partition layer, Size start, Size size, Size until) {
     return Guard.that(
         "%s is a partition on %s of size %s, followed by free space up to %s"
             .formatted(layer.name(), disk, size, until),
@@ -125,7 +125,7 @@ record DiskCommands(DevicePath disk) {
   }
 
   /** Deletes a partition, and the partition table with the last one. */
-  Command delete(Layer.Partition layer) {
+  Command delete(Partition layer) {
     return Command.script(
         """
         part=$(readlink --canonicalize %2$s)
@@ -174,7 +174,7 @@ record DiskCommands(DevicePath disk) {
   }
 
   /** The partition is on this disk, at a multiple of 1 MiB, of the declared size. */
-  Guard isMade(Layer.Partition layer) {
+  Guard isMade(Partition layer) {
     String size =
         layer
             .size()
@@ -195,7 +195,7 @@ record DiskCommands(DevicePath disk) {
   }
 
   /** The partition is not mounted or held by another device. */
-  static Guard isIdle(Layer.Partition layer) {
+  static Guard isIdle(Partition layer) {
     return Guard.that(
         layer.name() + " is not in use",
         """
@@ -207,7 +207,7 @@ record DiskCommands(DevicePath disk) {
             .formatted(Shell.quote(PartitionName.device(layer).text())));
   }
 
-  static Guard isGone(Layer.Partition layer) {
+  static Guard isGone(Partition layer) {
     return Guard.that(
         layer.name() + " no longer exists",
         "[ ! -e " + Shell.quote(PartitionName.device(layer).text()) + " ]");

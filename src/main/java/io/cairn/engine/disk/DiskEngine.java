@@ -11,6 +11,7 @@ import io.cairn.engine.step.BlankDevice;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Partition;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
@@ -27,7 +28,7 @@ public final class DiskEngine implements BlockProvider {
 
   @Override
   public boolean owns(Layer layer) {
-    return layer instanceof Layer.Partition;
+    return layer instanceof Partition;
   }
 
   @Override
@@ -43,7 +44,7 @@ public final class DiskEngine implements BlockProvider {
   @Override
   public List<Probe> probes(Cluster cluster, NodeName node) {
     return cluster.disksOf(node).entrySet().stream()
-        .filter(disk -> disk.getValue().stream().anyMatch(Layer.Partition.class::isInstance))
+        .filter(disk -> disk.getValue().stream().anyMatch(Partition.class::isInstance))
         .map(
             disk ->
                 DiskView.isShared(disk.getValue())
@@ -130,15 +131,15 @@ public final class DiskEngine implements BlockProvider {
     return DiskRules.of(context);
   }
 
-  static List<Layer.Partition> all(Cluster cluster) {
+  static List<Partition> all(Cluster cluster) {
     return cluster.bottomUp().stream()
-        .filter(Layer.Partition.class::isInstance)
-        .map(Layer.Partition.class::cast)
+        .filter(Partition.class::isInstance)
+        .map(Partition.class::cast)
         .toList();
   }
 
-  private static Layer.Partition partition(Layer layer) {
-    if (layer instanceof Layer.Partition partition) {
+  private static Partition partition(Layer layer) {
+    if (layer instanceof Partition partition) {
       return partition;
     }
     throw new IllegalArgumentException("This is a bug in Cairn: no partition: " + layer.name());

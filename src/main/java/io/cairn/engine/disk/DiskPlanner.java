@@ -10,7 +10,7 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Partition;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -32,7 +32,7 @@ record DiskPlanner(DiskView view, Context context) {
     steps.addAll(new PartitionGrowth(view, context).steps());
     List<String> present = new ArrayList<>(view.present());
     Optional<Condition> before = Optional.empty();
-    for (Layer.Partition layer : view.declared()) {
+    for (Partition layer : view.declared()) {
       if (view.partition(layer).isEmpty()) {
         steps.add(make(layer, disk.get(), present, before));
         before = Optional.of(Condition.ready(layer.name(), view.node()));
@@ -43,7 +43,7 @@ record DiskPlanner(DiskView view, Context context) {
   }
 
   private Step make(
-      Layer.Partition layer, Device disk, List<String> present, Optional<Condition> before) {
+      Partition layer, Device disk, List<String> present, Optional<Condition> before) {
     DiskCommands commands = new DiskCommands(view.path());
     Step.Builder step =
         Step.layer(layer.name(), "create", view.node())
@@ -78,7 +78,7 @@ record DiskPlanner(DiskView view, Context context) {
   }
 
   /** Deletes the layer's partition, if it exists. */
-  Optional<Step> delete(Layer.Partition layer) {
+  Optional<Step> delete(Partition layer) {
     if (view.shared().isPresent()) {
       return new SharedDiskPlanner(view, view.shared().get(), context).delete(layer);
     }
@@ -101,7 +101,7 @@ record DiskPlanner(DiskView view, Context context) {
             .guard(commands.isDisk(view.disk().get().size()))
             .guard(
                 commands.isMade(
-                    new Layer.Partition(
+                    new Partition(
                         layer.name(), layer.over(), layer.declaredNodes(), Optional.empty())))
             .guard(DiskCommands.isIdle(layer))
             .runs(commands.delete(layer), Command.SETTLE)

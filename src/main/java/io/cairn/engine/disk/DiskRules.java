@@ -8,9 +8,9 @@ import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.fact.BlockDevices.Device;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.BlankDevice;
-import io.cairn.graph.Layer;
 import io.cairn.graph.LayerTraits;
 import io.cairn.graph.Neighbors;
+import io.cairn.graph.Partition;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
@@ -54,7 +54,7 @@ final class DiskRules {
         findings.add(tooSmall(view, disk));
       }
     }
-    for (Layer.Partition layer : view.declared()) {
+    for (Partition layer : view.declared()) {
       new PartitionGrowth(view, context).finding(layer).ifPresent(findings::add);
       twice(view, layer, facts).ifPresent(findings::add);
     }
@@ -143,7 +143,7 @@ final class DiskRules {
             "Declare smaller sizes, or use another disk.");
   }
 
-  private static Optional<Finding> twice(DiskView view, Layer.Partition layer, NodeFacts facts) {
+  private static Optional<Finding> twice(DiskView view, Partition layer, NodeFacts facts) {
     Optional<String> name = Optional.of(PartitionName.of(layer));
     List<String> others =
         facts.blocks().devices().stream()
@@ -164,7 +164,7 @@ final class DiskRules {
   }
 
   /** The backing devices of a replicated layer must have the same number of sectors. */
-  private static List<Finding> unequal(Layer.Partition layer, Context context) {
+  private static List<Finding> unequal(Partition layer, Context context) {
     if (Neighbors.in(context.cluster()).consumers(layer).stream()
         .noneMatch(LayerTraits::needsEqualBackings)) {
       return List.of();
@@ -197,7 +197,7 @@ final class DiskRules {
 
   /** The partition's size; the disk's size if the partition is yet to be created without one. */
   private static Optional<Size> size(
-      Layer.Partition layer, NodeName node, NodeFacts facts, Context context) {
+      Partition layer, NodeName node, NodeFacts facts, Context context) {
     DevicePath disk = context.deviceBelow(layer, node);
     return DiskView.of(node, facts, context).stream()
         .filter(view -> view.path().equals(disk))

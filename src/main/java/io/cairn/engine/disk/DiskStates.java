@@ -7,13 +7,13 @@ import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.fact.BlockDevices.Device;
 import io.cairn.engine.fact.NodeFacts;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Partition;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Optional;
 
 /** The status of a partition on each node. */
-record DiskStates(Layer.Partition layer, Context context) {
+record DiskStates(Partition layer, Context context) {
 
   List<LayerState> all() {
     return context.cluster().nodesOf(layer).stream()

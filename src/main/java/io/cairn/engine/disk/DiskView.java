@@ -3,7 +3,9 @@ package io.cairn.engine.disk;
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.BlockDevices.Device;
 import io.cairn.engine.fact.NodeFacts;
+import io.cairn.graph.ExistingLayer;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Partition;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.ExistingDevice;
@@ -22,7 +24,7 @@ import java.util.Optional;
 record DiskView(
     NodeName node,
     DevicePath path,
-    List<Layer.Partition> declared,
+    List<Partition> declared,
     Optional<Device> disk,
     List<Device> partitions,
     Optional<PartitionTable> shared) {
@@ -41,11 +43,8 @@ record DiskView(
         .toList();
   }
 
-  private static List<Layer.Partition> partitions(List<Layer> layers) {
-    return layers.stream()
-        .filter(Layer.Partition.class::isInstance)
-        .map(Layer.Partition.class::cast)
-        .toList();
+  private static List<Partition> partitions(List<Layer> layers) {
+    return layers.stream().filter(Partition.class::isInstance).map(Partition.class::cast).toList();
   }
 
   private static DiskView of(NodeName node, NodeFacts facts, DevicePath path, List<Layer> layers) {
@@ -62,17 +61,17 @@ record DiskView(
   /** Whether a disk with these layers has partitions of the administrator's. */
   static boolean isShared(List<Layer> layers) {
     return layers.stream()
-        .anyMatch(layer -> layer instanceof Layer.Existing(_, _, _, ExistingDevice.Partition _));
+        .anyMatch(layer -> layer instanceof ExistingLayer(_, _, _, ExistingDevice.Partition _));
   }
 
   /** The layer's partition, if it exists. */
-  Optional<Device> partition(Layer.Partition layer) {
+  Optional<Device> partition(Partition layer) {
     Optional<String> name = Optional.of(PartitionName.of(layer));
     return partitions.stream().filter(p -> p.partitionLabel().equals(name)).findFirst();
   }
 
   /** The current or future size of the partition: as declared, or the rest of the disk. */
-  Optional<Size> size(Layer.Partition layer) {
+  Optional<Size> size(Partition layer) {
     return partition(layer)
         .map(Device::size)
         .or(() -> layer.size().map(DiskView::whole).map(Size::new))
@@ -89,7 +88,7 @@ record DiskView(
   }
 
   /** The declared partitions that the kernel does not have. */
-  List<Layer.Partition> missing() {
+  List<Partition> missing() {
     return declared.stream().filter(layer -> partition(layer).isEmpty()).toList();
   }
 
@@ -113,7 +112,7 @@ record DiskView(
             + (missing().stream().filter(layer -> layer.size().isEmpty()).count() << 20));
   }
 
-  private static long sum(List<Layer.Partition> layers) {
+  private static long sum(List<Partition> layers) {
     return layers.stream().flatMap(layer -> layer.size().stream()).mapToLong(DiskView::whole).sum();
   }
 

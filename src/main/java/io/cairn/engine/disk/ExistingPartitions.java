@@ -7,8 +7,10 @@ import io.cairn.engine.Context;
 import io.cairn.engine.ExistingEngine;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.fact.NodeFacts;
+import io.cairn.graph.ExistingLayer;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Neighbors;
+import io.cairn.graph.Raid;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.ExistingDevice;
@@ -25,8 +27,7 @@ public final class ExistingPartitions extends ExistingEngine {
   }
 
   @Override
-  protected LayerState state(
-      Layer.Existing layer, NodeName node, NodeFacts facts, Context context) {
+  protected LayerState state(ExistingLayer layer, NodeName node, NodeFacts facts, Context context) {
     DevicePath path = context.device(layer, node);
     return facts
         .blocks()
@@ -36,7 +37,7 @@ public final class ExistingPartitions extends ExistingEngine {
   }
 
   /** An error only if a layer needs the partition; an array may be running degraded without it. */
-  private static Finding notFound(Layer.Existing layer, NodeName node, Context context) {
+  private static Finding notFound(ExistingLayer layer, NodeName node, Context context) {
     boolean isNeeded =
         Neighbors.in(context.cluster()).consumers(layer, node).stream()
             .anyMatch(upper -> !isArray(upper));
@@ -53,7 +54,6 @@ public final class ExistingPartitions extends ExistingEngine {
   }
 
   private static boolean isArray(Layer layer) {
-    return layer instanceof Layer.Raid
-        || layer instanceof Layer.Existing(_, _, _, ExistingDevice.Array _);
+    return layer instanceof Raid || layer instanceof ExistingLayer(_, _, _, ExistingDevice.Array _);
   }
 }

@@ -10,7 +10,7 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Partition;
 import io.cairn.graph.unit.Size;
 import java.util.Comparator;
 import java.util.List;
@@ -26,13 +26,13 @@ record PartitionGrowth(DiskView view, Context context) {
   private static final Size LEAST = Size.mebibytes(2);
 
   /** The future size; empty if the partition does not grow. */
-  Optional<Size> target(Layer.Partition layer) {
+  Optional<Size> target(Partition layer) {
     return wanted(layer)
         .filter(size -> most(layer).filter(most -> size.compareTo(most) <= 0).isPresent());
   }
 
   /** The wanted size, if larger than the current one. */
-  private Optional<Size> wanted(Layer.Partition layer) {
+  private Optional<Size> wanted(Partition layer) {
     return view.partition(layer)
         .map(Device::size)
         .flatMap(
@@ -50,7 +50,7 @@ record PartitionGrowth(DiskView view, Context context) {
   }
 
   /** The next partition on the disk. */
-  private Optional<Device> next(Layer.Partition layer) {
+  private Optional<Device> next(Partition layer) {
     return start(layer)
         .flatMap(
             start ->
@@ -59,12 +59,12 @@ record PartitionGrowth(DiskView view, Context context) {
                     .min(Comparator.comparing(other -> other.start().orElseThrow())));
   }
 
-  private Optional<Size> start(Layer.Partition layer) {
+  private Optional<Size> start(Partition layer) {
     return view.partition(layer).flatMap(Device::start);
   }
 
   /** The size up to the next partition or the end of the disk; empty if the start is unknown. */
-  private Optional<Size> most(Layer.Partition layer) {
+  private Optional<Size> most(Partition layer) {
     return start(layer)
         .flatMap(
             start ->
@@ -85,7 +85,7 @@ record PartitionGrowth(DiskView view, Context context) {
         .toList();
   }
 
-  private Step step(Layer.Partition layer, Size size) {
+  private Step step(Partition layer, Size size) {
     DiskCommands commands = new DiskCommands(view.path());
     Size start = start(layer).orElseThrow();
     Size has = view.partition(layer).map(Device::size).orElseThrow();
@@ -113,7 +113,7 @@ record PartitionGrowth(DiskView view, Context context) {
         .build();
   }
 
-  private Command grow(Layer.Partition layer, Size size) {
+  private Command grow(Partition layer, Size size) {
     Command grow = new DiskCommands(view.path()).grow(layer, size);
     return view.shared().isPresent()
         ? new SharedDiskCommands(view.path()).keepingBootFlag(grow)
@@ -121,7 +121,7 @@ record PartitionGrowth(DiskView view, Context context) {
   }
 
   /** The reason why the partition cannot reach its declared size or use the free space. */
-  Optional<Finding> finding(Layer.Partition layer) {
+  Optional<Finding> finding(Partition layer) {
     Optional<Size> has = view.partition(layer).map(Device::size);
     Optional<Size> declared = layer.size().map(size -> new Size(DiskView.whole(size)));
     if (has.isPresent() && declared.filter(size -> size.compareTo(has.get()) < 0).isPresent()) {
@@ -132,11 +132,11 @@ record PartitionGrowth(DiskView view, Context context) {
         .map(size -> noFreeSpace(layer, has.orElseThrow(), size));
   }
 
-  private Location place(Layer.Partition layer) {
+  private Location place(Partition layer) {
     return Location.on(view.node(), layer.name());
   }
 
-  private Finding larger(Layer.Partition layer, Size has, Size declared) {
+  private Finding larger(Partition layer, Size has, Size declared) {
     return Finding.error(Code.DISK_PARTITION_LARGER)
         .at(place(layer))
         .saw(has.toString(), declared.toString())
@@ -145,7 +145,7 @@ record PartitionGrowth(DiskView view, Context context) {
             "Declare the current size.");
   }
 
-  private Finding noFreeSpace(Layer.Partition layer, Size has, Size wanted) {
+  private Finding noFreeSpace(Partition layer, Size has, Size wanted) {
     Optional<Size> most = most(layer);
     return Finding.error(Code.DISK_NO_SPACE_TO_GROW)
         .at(place(layer))

@@ -4,12 +4,12 @@ import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerSizes;
 import io.cairn.engine.Resizing;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Partition;
 import io.cairn.graph.name.LayerName;
 import java.util.List;
 import java.util.Optional;
 
-record PartitionGuide(Layer.Partition layer, Cluster cluster) implements LayerGuide {
+record PartitionGuide(Partition layer, Cluster cluster) implements LayerGuide {
   @Override
   public List<String> size(LayerSizes measure) {
     return List.of(

@@ -1,6 +1,6 @@
 package io.cairn.engine.disk;
 
-import io.cairn.graph.Layer;
+import io.cairn.graph.Partition;
 import io.cairn.graph.name.DevicePath;
 
 /**
@@ -10,12 +10,12 @@ import io.cairn.graph.name.DevicePath;
 final class PartitionName {
   private PartitionName() {}
 
-  static String of(Layer.Partition layer) {
+  static String of(Partition layer) {
     return layer.name().text();
   }
 
   /** The link that udev creates for the partition. */
-  static DevicePath device(Layer.Partition layer) {
+  static DevicePath device(Partition layer) {
     return new DevicePath("/dev/disk/by-partlabel/" + of(layer));
   }
 }

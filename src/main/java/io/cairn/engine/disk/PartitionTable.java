@@ -2,7 +2,7 @@ package io.cairn.engine.disk;
 
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Partition;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.shell.Reply;
 import java.util.List;
@@ -58,12 +58,12 @@ record PartitionTable(Optional<String> scheme, List<Entry> entries) {
   }
 
   /** The entries with the layer's name, Cairn's or not. */
-  List<Entry> named(Layer.Partition layer) {
+  List<Entry> named(Partition layer) {
     return entries.stream().filter(entry -> entry.name().equals(PartitionName.of(layer))).toList();
   }
 
   /** The layer's partition, if Cairn created it. */
-  Optional<Entry> own(Layer.Partition layer) {
+  Optional<Entry> own(Partition layer) {
     return named(layer).stream().filter(Entry::isOwn).findFirst();
   }
 }

@@ -2,7 +2,7 @@ package io.cairn.engine.disk;
 
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Partition;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.shell.Script;
 import java.util.List;
@@ -19,7 +19,7 @@ record SharedDiskCommands(DevicePath disk) {
   }
 
   /** Adds the partition behind the last one; completes an interrupted run. */
-  List<Command> append(Layer.Partition layer) {
+  List<Command> append(Partition layer) {
     Command write =
         Command.script(
             Script.resource(SharedDiskCommands.class, "append-partition.sh")
@@ -36,7 +36,7 @@ record SharedDiskCommands(DevicePath disk) {
   /**
    * udev has the kernel reread the table of a disk that is not in use; then nothing is left to do.
    */
-  private Command tellKernel(Layer.Partition layer) {
+  private Command tellKernel(Partition layer) {
     return Command.script(
         script(
                 """

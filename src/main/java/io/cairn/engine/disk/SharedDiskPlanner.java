@@ -6,7 +6,7 @@ import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Partition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,14 +19,14 @@ record SharedDiskPlanner(DiskView view, PartitionTable table, Context context) {
     // a growing partition needs the free space behind it, and new ones are added in file order
     List<Condition> before = new ArrayList<>();
     view.declared().forEach(layer -> before.add(Condition.grown(layer.name(), view.node())));
-    for (Layer.Partition layer : view.missing()) {
+    for (Partition layer : view.missing()) {
       steps.add(create(layer).needs(before).build());
       before.add(Condition.ready(layer.name(), view.node()));
     }
     return steps;
   }
 
-  private Step.Builder step(Layer.Partition layer, String verb) {
+  private Step.Builder step(Partition layer, String verb) {
     return Step.layer(layer.name(), verb, view.node())
         .effect(Effect.DESTRUCTIVE)
         .guard(new DiskCommands(view.path()).isDisk(view.disk().orElseThrow().size()))
@@ -38,7 +38,7 @@ record SharedDiskPlanner(DiskView view, PartitionTable table, Context context) {
     return new SharedDiskCommands(view.path());
   }
 
-  private Step.Builder create(Layer.Partition layer) {
+  private Step.Builder create(Partition layer) {
     return step(layer, "create")
         .says(
             "Create partition %s (%s) behind the last partition of %s"
@@ -56,11 +56,11 @@ record SharedDiskPlanner(DiskView view, PartitionTable table, Context context) {
   }
 
   /** Deletes the layer's partition, if Cairn created it. */
-  Optional<Step> delete(Layer.Partition layer) {
+  Optional<Step> delete(Partition layer) {
     return table.own(layer).filter(_ -> view.disk().isPresent()).map(entry -> delete(layer, entry));
   }
 
-  private Step delete(Layer.Partition layer, PartitionTable.Entry entry) {
+  private Step delete(Partition layer, PartitionTable.Entry entry) {
     Step.Builder step =
         step(layer, "delete")
             .says(

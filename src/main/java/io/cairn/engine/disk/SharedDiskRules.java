@@ -4,7 +4,7 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.fact.BlockDevices;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Partition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ record SharedDiskRules(DiskView view, PartitionTable table) {
     return findings;
   }
 
-  private boolean isTaken(Layer.Partition layer) {
+  private boolean isTaken(Partition layer) {
     return !table.named(layer).stream().allMatch(PartitionTable.Entry::isOwn)
         || (view.partition(layer).isPresent() && table.own(layer).isEmpty());
   }
@@ -47,7 +47,7 @@ record SharedDiskRules(DiskView view, PartitionTable table) {
             "Create the partition with fdisk(8), and declare it with 'existing: true' and its 'number'.");
   }
 
-  private Finding foreign(Layer.Partition layer) {
+  private Finding foreign(Partition layer) {
     return Finding.error(Code.DISK_FOREIGN_PARTITION)
         .at(Location.on(view.node(), layer.name()))
         .saw(

@@ -44,6 +44,7 @@ import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.Layer;
 import io.cairn.graph.PortPurpose;
@@ -72,12 +73,12 @@ public final class DrbdEngine
 
   @Override
   public boolean owns(Layer layer) {
-    return layer instanceof Layer.Drbd;
+    return layer instanceof Drbd;
   }
 
   @Override
   public Requirements requirements(Layer layer, Cluster cluster) {
-    boolean isRouted = new ReplicationLink(cluster, (Layer.Drbd) layer).isRouted();
+    boolean isRouted = new ReplicationLink(cluster, (Drbd) layer).isRouted();
     return new Requirements(
         isRouted ? List.of("drbd-utils", "iputils-arping") : List.of("drbd-utils"),
         List.of("drbd"));
@@ -85,7 +86,7 @@ public final class DrbdEngine
 
   @Override
   public LayerGuide guide(Layer layer, Cluster cluster) {
-    return new ResourceGuide((Layer.Drbd) layer, cluster);
+    return new ResourceGuide((Drbd) layer, cluster);
   }
 
   @Override
@@ -163,7 +164,7 @@ public final class DrbdEngine
                     .flatMap(
                         each -> context.size(context.cluster().below(layer, each), each).stream())
                     .min(Size::compareTo)
-                    .map(disk -> Metadata.left((Layer.Drbd) layer, disk)));
+                    .map(disk -> Metadata.left((Drbd) layer, disk)));
   }
 
   @Override
@@ -178,7 +179,7 @@ public final class DrbdEngine
   public Shrinking shrinking(Layer layer, NodeName node, Size device, Context context) {
     return new Shrinking.Refused(
         layer.name()
-            + (((Layer.Drbd) layer).metadata().isPresent()
+            + (((Drbd) layer).metadata().isPresent()
                 ? " uses this volume,"
                 : " is backed by this volume: DRBD's metadata is at the end of each replica,")
             + " and all replicas would have to shrink at the same moment.",
@@ -230,7 +231,7 @@ public final class DrbdEngine
   /** The resource stacked on this one for a third node, as seen from that node of the pair. */
   private Optional<StackedEndpoint> shared(Layer layer, NodeName node, Context context) {
     return context.cluster().above(layer).stream()
-        .filter(Layer.Drbd.class::isInstance)
+        .filter(Drbd.class::isInstance)
         .findFirst()
         .map(upper -> new StackedEndpoint(view(upper, context), node, layer.name()));
   }
@@ -286,7 +287,7 @@ public final class DrbdEngine
   /**
    * The full sync that a single remaining replica needs; empty with two replicas, or if unknown.
    */
-  public Optional<Copying> toBeCopied(Layer.Drbd resource, Context context) {
+  public Optional<Copying> toBeCopied(Drbd resource, Context context) {
     return ReplicaRebuild.of(view(resource, context))
         .map(rebuild -> new Copying(rebuild.from().node(), rebuild.to().node()));
   }
@@ -295,7 +296,7 @@ public final class DrbdEngine
    * Promotes the resource on that node without its peer. The operator has proved or confirmed that
    * the peer is dead. The node refuses while the peer answers, or if the replica is not up to date.
    */
-  public List<Step> failoverStart(Layer.Drbd resource, NodeName node, Context context) {
+  public List<Step> failoverStart(Drbd resource, NodeName node, Context context) {
     return withShared(
         new DrbdOperations(view(resource, context), context).failoverStart(node),
         resource,
@@ -307,7 +308,7 @@ public final class DrbdEngine
    * The disk state of an inconsistent replica, which {@link #failoverStart} would refuse; empty if
    * the replica is usable or down.
    */
-  public Optional<String> unfitAlone(Layer.Drbd resource, NodeName node, Context context) {
+  public Optional<String> unfitAlone(Drbd resource, NodeName node, Context context) {
     return view(resource, context)
         .on(node)
         .flatMap(ResourceView.OnNode::minor)
@@ -317,7 +318,7 @@ public final class DrbdEngine
   }
 
   /** Whether the node has the holder marker, but not its disk, which may have the latest writes. */
-  public boolean lostDiskAsHolder(Layer.Drbd resource, NodeName node, Context context) {
+  public boolean lostDiskAsHolder(Drbd resource, NodeName node, Context context) {
     return view(resource, context)
         .on(node)
         .filter(on -> on.known().mark().isPresent())
@@ -327,19 +328,19 @@ public final class DrbdEngine
   }
 
   /** Whether the resource is down on a node that answers. */
-  public boolean isDown(Layer.Drbd resource, NodeName node, Context context) {
+  public boolean isDown(Drbd resource, NodeName node, Context context) {
     return view(resource, context).on(node).filter(on -> on.minor().isEmpty()).isPresent();
   }
 
   /** Whether DRBD knows that the replica on that node is outdated. */
-  public boolean isOutdated(Layer.Drbd resource, NodeName node, Context context) {
+  public boolean isOutdated(Drbd resource, NodeName node, Context context) {
     return new DrbdOperations(view(resource, context), context).isOutdated(node);
   }
 
   /**
    * Whether the resource is primary on the node, with I/O suspended until the lost peer is fenced.
    */
-  public boolean awaitsFencing(Layer.Drbd resource, NodeName node, Context context) {
+  public boolean awaitsFencing(Drbd resource, NodeName node, Context context) {
     ResourceView view = view(resource, context);
     return view.on(node).filter(new ReplicaRules(view, context)::awaitsFencing).isPresent();
   }
@@ -349,17 +350,17 @@ public final class DrbdEngine
    *
    * @param ban keeps the peer from taking over with its older replica
    */
-  public Step resume(Layer.Drbd resource, NodeName node, List<Command> ban, Context context) {
+  public Step resume(Drbd resource, NodeName node, List<Command> ban, Context context) {
     return new DrbdOperations(view(resource, context), context).resume(node, ban);
   }
 
   /** Reconnects the returned node and waits for the resync; the roles stay. */
-  public List<Step> rejoin(Layer.Drbd resource, NodeName node, Context context) {
+  public List<Step> rejoin(Drbd resource, NodeName node, Context context) {
     return new DrbdOperations(view(resource, context), context).rejoin(node);
   }
 
   /** The resource's split brain, with the facts of both sides; empty if there is none. */
-  public Optional<SplitBrain> splitBrain(Layer.Drbd resource, Context context) {
+  public Optional<SplitBrain> splitBrain(Drbd resource, Context context) {
     return SplitBrain.of(view(resource, context), context);
   }
 
@@ -367,17 +368,17 @@ public final class DrbdEngine
    * Resolves a split brain. The victim loses its changes since the split, or all its data if the
    * replicas are unrelated. Steps that provide {@code stopped} have stopped the upper layers there.
    */
-  public List<Step> resolve(Layer.Drbd resource, SplitBrain split, NodeName keep, Context context) {
+  public List<Step> resolve(Drbd resource, SplitBrain split, NodeName keep, Context context) {
     return new SplitBrainResolution(view(resource, context), context, split, keep).steps();
   }
 
   /** Makes that replica the target of a full resync; {@link #takeDown} precedes. */
-  public Step invalidate(Layer.Drbd resource, NodeName node, NodeName source, Context context) {
+  public Step invalidate(Drbd resource, NodeName node, NodeName source, Context context) {
     return new DrbdOperations(view(resource, context), context).invalidate(node, source);
   }
 
   /** Lets the resource come up again after {@link #takeDown}. */
-  public List<Step> allowUp(Layer.Drbd resource, Context context) {
+  public List<Step> allowUp(Drbd resource, Context context) {
     return new DrbdOperations(view(resource, context), context).allowUp();
   }
 
@@ -390,7 +391,7 @@ public final class DrbdEngine
    * @param keep the snapshot that will hold the current state
    */
   public List<Step> takeDown(
-      Layer.Drbd resource, SnapshotName until, SnapshotName keep, Context context) {
+      Drbd resource, SnapshotName until, SnapshotName keep, Context context) {
     return new DrbdOperations(view(resource, context), context).takeDown(until, keep);
   }
 
@@ -398,12 +399,12 @@ public final class DrbdEngine
    * The snapshot of an interrupted rollback on that node; {@link #takeDown} keeps the resource down
    * meanwhile.
    */
-  public Optional<SnapshotName> goingBackTo(Layer.Drbd resource, NodeName node, Context context) {
+  public Optional<SnapshotName> goingBackTo(Drbd resource, NodeName node, Context context) {
     return recorded(view(resource, context), node, ResourceFacts::goingBackTo);
   }
 
   /** The snapshot in which that rollback keeps the former state. */
-  public Optional<SnapshotName> keeping(Layer.Drbd resource, NodeName node, Context context) {
+  public Optional<SnapshotName> keeping(Drbd resource, NodeName node, Context context) {
     return recorded(view(resource, context), node, ResourceFacts::keeping);
   }
 
@@ -421,12 +422,12 @@ public final class DrbdEngine
    * Waits on the primary until the peers have all writes; fails after 20 s. The upper layers are
    * quiesced meanwhile.
    */
-  public List<Step> drain(Layer.Drbd resource, Context context) {
+  public List<Step> drain(Drbd resource, Context context) {
     return new DrbdOperations(view(resource, context), context).drain();
   }
 
   /** Runs an online verification; fails with the out-of-sync amount if blocks differ. */
-  public List<Step> verify(Layer.Drbd resource, Context context) {
+  public List<Step> verify(Drbd resource, Context context) {
     return new DrbdOperations(view(resource, context), context).verify();
   }
 
@@ -438,7 +439,7 @@ public final class DrbdEngine
   }
 
   private ResourceView view(Layer layer, Context context) {
-    if (layer instanceof Layer.Drbd drbd) {
+    if (layer instanceof Drbd drbd) {
       return ResourceView.of(drbd, context, MinorPortAllocation.in(context));
     }
     throw new IllegalArgumentException("This is a bug in Cairn: not a DRBD layer: " + layer.name());

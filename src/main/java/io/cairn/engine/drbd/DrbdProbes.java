@@ -14,7 +14,9 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Partition;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
@@ -68,7 +70,7 @@ final class DrbdProbes {
   private DrbdProbes() {}
 
   static List<Probe> of(Cluster cluster, NodeName node) {
-    List<Layer.Drbd> resources = DeclaredResources.on(cluster, node);
+    List<Drbd> resources = DeclaredResources.on(cluster, node);
     if (resources.isEmpty()) {
       return List.of();
     }
@@ -87,7 +89,7 @@ final class DrbdProbes {
     if (NodeSetup.takesSnapshots(node, cluster)) {
       probes.add(Probe.file(DrbdPaths.RESYNC_SCRIPT));
     }
-    for (Layer.Drbd resource : resources) {
+    for (Drbd resource : resources) {
       String script = script(cluster, resource, node);
       probes.add(
           new Probe(
@@ -101,7 +103,7 @@ final class DrbdProbes {
     return List.copyOf(probes);
   }
 
-  private static String script(Cluster cluster, Layer.Drbd resource, NodeName node) {
+  private static String script(Cluster cluster, Drbd resource, NodeName node) {
     LayerName name = resource.name();
     return Script.of(
                 "name=@name@; disk=@disk@; base=@baseDisk@; limit=@readLimit@\nmark=@marker@; secret=@secret@; roles=@roles@; growing=@growing@; changed=@changed@; restoring=@restoring@; protection=@protection@; units='@units@'\n")
@@ -135,7 +137,7 @@ final class DrbdProbes {
   }
 
   /** The path of the backing disk as a shell word; a lower resource's file determines its minor. */
-  private static String disk(Cluster cluster, Layer.Drbd resource, NodeName node) {
+  private static String disk(Cluster cluster, Drbd resource, NodeName node) {
     return resource
         .pair()
         .filter(_ -> DrbdUnits.isOverPair(resource, node, cluster))
@@ -147,8 +149,7 @@ final class DrbdProbes {
   static Optional<String> baseDisk(Cluster cluster, Layer layer, NodeName node) {
     return switch (cluster.below(layer, node)) {
       case Below.OnDisk(var path) -> Optional.of(path.text());
-      case Below.OnLayer(var lower)
-          when cluster.layer(lower) instanceof Layer.Partition partition ->
+      case Below.OnLayer(var lower) when cluster.layer(lower) instanceof Partition partition ->
           baseDisk(cluster, partition, node);
       // no disk shows the future content of an array, volume or resource
       case Below.OnLayer _ -> Optional.empty();

@@ -5,7 +5,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Alerting;
 import io.cairn.engine.LayerState;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.NearPair;
 import io.cairn.graph.unit.Size;
@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** The lag between the sites of a stacked resource. The survey and the alerts both use lag.sh. */
-record ReplicaLag(Layer.Drbd resource) {
+record ReplicaLag(Drbd resource) {
   private String function() {
     return Script.resource(ReplicaLag.class, "lag.sh").with("resource", resource.name()).text();
   }

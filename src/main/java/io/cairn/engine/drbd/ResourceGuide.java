@@ -4,7 +4,7 @@ import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerSizes;
 import io.cairn.engine.Resizing;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Failover;
@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-record ResourceGuide(Layer.Drbd layer, Cluster cluster) implements LayerGuide {
+record ResourceGuide(Drbd layer, Cluster cluster) implements LayerGuide {
   @Override
   public List<String> size(LayerSizes measure) {
     return List.of(

@@ -3,7 +3,7 @@ package io.cairn.engine.export;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Export;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import java.util.List;
@@ -25,11 +25,11 @@ public final class DeclaredNfs {
         .map(DeclaredNfs::new);
   }
 
-  public List<Layer.Export> exports() {
+  public List<Export> exports() {
     return server.exports();
   }
 
-  public String directory(Layer.Export export) {
+  public String directory(Export export) {
     return new NfsServer(server).path(export);
   }
 

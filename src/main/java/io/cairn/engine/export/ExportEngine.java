@@ -12,6 +12,7 @@ import io.cairn.engine.readiness.HealthCheck;
 import io.cairn.engine.readiness.Monitored;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Export;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Readiness;
@@ -32,7 +33,7 @@ public final class ExportEngine implements Activatable, Workload, Monitored {
 
   @Override
   public boolean owns(Layer layer) {
-    return layer instanceof Layer.Export;
+    return layer instanceof Export;
   }
 
   @Override
@@ -42,12 +43,12 @@ public final class ExportEngine implements Activatable, Workload, Monitored {
 
   @Override
   public LayerGuide guide(Layer layer, Cluster cluster) {
-    return new ExportGuide((Layer.Export) layer, ExportServer.of(layer, cluster));
+    return new ExportGuide((Export) layer, ExportServer.of(layer, cluster));
   }
 
   @Override
   public Optional<Layer> snapshotSource(Layer layer, Cluster cluster) {
-    return Optional.of(ExportServer.of(layer, cluster).storage((Layer.Export) layer));
+    return Optional.of(ExportServer.of(layer, cluster).storage((Export) layer));
   }
 
   @Override
@@ -104,12 +105,12 @@ public final class ExportEngine implements Activatable, Workload, Monitored {
 
   @Override
   public List<Step> start(Layer layer, NodeName node, Context context) {
-    return List.of(planner(layer, node, context).start((Layer.Export) layer));
+    return List.of(planner(layer, node, context).start((Export) layer));
   }
 
   @Override
   public List<Step> stop(Layer layer, NodeName node, Context context) {
-    return List.of(planner(layer, node, context).stop((Layer.Export) layer, "it is running"));
+    return List.of(planner(layer, node, context).stop((Export) layer, "it is running"));
   }
 
   @Override
@@ -119,8 +120,7 @@ public final class ExportEngine implements Activatable, Workload, Monitored {
         .flatMap(
             node ->
                 context.facts(node).stream()
-                    .map(
-                        facts -> planner(layer, node, context).forget((Layer.Export) layer, facts)))
+                    .map(facts -> planner(layer, node, context).forget((Export) layer, facts)))
         .toList();
   }
 
@@ -137,7 +137,7 @@ public final class ExportEngine implements Activatable, Workload, Monitored {
   }
 
   /** The other nodes act as clients during a drill. */
-  private static Stream<FirewallPorts> ports(Layer.Export export, Cluster cluster) {
+  private static Stream<FirewallPorts> ports(Export export, Cluster cluster) {
     String name = export.name().text();
     int port = export.share().port();
     FirewallPorts.Transport tcp = FirewallPorts.Transport.TCP;

@@ -6,8 +6,9 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Export;
 import io.cairn.graph.Share;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.shell.Script;
@@ -88,7 +89,7 @@ record ExportFiles(ExportServer server) {
     return ManagedFile.whole(server.script(), text).checkedBy("sh", "-n", ManagedFile.CANDIDATE);
   }
 
-  private static List<String> arguments(Layer.Address layer) {
+  private static List<String> arguments(Vip layer) {
     IpAddress address = layer.address().address();
     return List.of(layer.name().text(), address.isIpv4() ? "ip" : "ip6", address.toString());
   }
@@ -101,12 +102,12 @@ record ExportFiles(ExportServer server) {
     return calls.collect(Collectors.joining("\n  "));
   }
 
-  private static String label(Layer.Export export) {
+  private static String label(Export export) {
     return " # layer " + export.name();
   }
 
   /** Whether the node's server is configured with that export, in whichever form. */
-  boolean has(Layer.Export export, NodeFacts facts) {
+  boolean has(Export export, NodeFacts facts) {
     return facts.file(server.script()).found().orElse("").contains(label(export) + "\n");
   }
 

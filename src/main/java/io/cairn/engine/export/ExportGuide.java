@@ -2,14 +2,14 @@ package io.cairn.engine.export;
 
 import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerSizes;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Export;
 import io.cairn.graph.Share;
 import io.cairn.graph.name.LayerName;
 import java.util.List;
 import java.util.Optional;
 
 /** The description of an export for {@code explain}. */
-record ExportGuide(Layer.Export export, ExportServer server) implements LayerGuide {
+record ExportGuide(Export export, ExportServer server) implements LayerGuide {
 
   @Override
   public List<String> size(LayerSizes measure) {

@@ -2,7 +2,7 @@ package io.cairn.engine.export;
 
 import io.cairn.engine.Context;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Export;
 import io.cairn.graph.Share;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
@@ -15,10 +15,10 @@ import java.util.Optional;
  * An SMB user or a CHAP user. Each node keeps the secret in a file that only root reads, with the
  * time at which it was set; the newest one is copied to the other nodes.
  */
-public record ExportLogin(Layer.Export export, String user, Cluster cluster) {
+public record ExportLogin(Export export, String user, Cluster cluster) {
 
   /** The logins of one export. */
-  public static List<ExportLogin> of(Layer.Export export, Cluster cluster) {
+  public static List<ExportLogin> of(Export export, Cluster cluster) {
     return export.share().users().stream()
         .map(user -> new ExportLogin(export, user, cluster))
         .toList();

@@ -12,7 +12,7 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.step.StepRole;
 import io.cairn.engine.systemd.UnitCommands;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Export;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
@@ -96,7 +96,7 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
     }
     step.runs(stopUnlessOurs());
     writes(step, changed);
-    for (Layer.Export export : server.exports()) {
+    for (Export export : server.exports()) {
       step.needs(context.belowReady(export, node)).provides(Condition.ready(export.name(), node));
     }
     return Optional.of(step.build());
@@ -142,7 +142,7 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
                     .build());
   }
 
-  Step start(Layer.Export export) {
+  Step start(Export export) {
     return serving(export.name(), "start", "start")
         .role(StepRole.STARTS_EXPORT)
         .says("Export " + server.protocol().location(export), server.words() + " does not run")
@@ -188,7 +188,7 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
             .formatted(server.unit(), action));
   }
 
-  Step stop(Layer.Export export, String why) {
+  Step stop(Export export, String why) {
     return Step.layer(export.name(), "stop", node)
         .says("Stop " + server.words(), why)
         .mark(PlanSymbol.CHANGE)
@@ -204,7 +204,7 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
   }
 
   /** Leaves the packages, the accounts and the exported data. The other exports are restarted. */
-  Step forget(Layer.Export export, NodeFacts facts) {
+  Step forget(Export export, NodeFacts facts) {
     ExportFiles files = new ExportFiles(server);
     Step.Builder step =
         Step.layer(export.name(), "forget", node)
@@ -212,7 +212,7 @@ record ExportPlanner(ExportServer server, NodeName node, Context context) {
             .mark(PlanSymbol.DESTROY)
             .effect(Effect.DISRUPTIVE)
             .provides(Condition.stopped(export.name(), node), Condition.gone(export.name(), node));
-    List<Layer.Export> kept =
+    List<Export> kept =
         server.exports().stream()
             .filter(other -> !context.mayDestroy(other) && files.has(other, facts))
             .toList();

@@ -4,9 +4,11 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Export;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Share;
 import io.cairn.graph.Timer;
+import io.cairn.graph.Vip;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,12 +21,12 @@ final class ExportRules {
   static List<Finding> sharedFileSystems(Cluster cluster) {
     List<Finding> findings = new ArrayList<>();
     for (ExportServer server : ExportServer.all(cluster)) {
-      for (Layer.Export export : server.exports()) {
+      for (Export export : server.exports()) {
         if (export.share() instanceof Share.Nfs nfs) {
           cluster.above(server.storage(export)).stream()
               .filter(
                   other ->
-                      !(other instanceof Layer.Address || other instanceof Timer)
+                      !(other instanceof Vip || other instanceof Timer)
                           && !hasSameClients(other, nfs))
               .findFirst()
               .ifPresent(other -> findings.add(reaches(export, other)));
@@ -35,11 +37,11 @@ final class ExportRules {
   }
 
   private static boolean hasSameClients(Layer other, Share.Nfs nfs) {
-    return other instanceof Layer.Export(_, _, Share.Nfs theirs)
+    return other instanceof Export(_, _, Share.Nfs theirs)
         && theirs.clients().containsAll(nfs.clients());
   }
 
-  private static Finding reaches(Layer.Export export, Layer other) {
+  private static Finding reaches(Export export, Layer other) {
     return Finding.note(Code.EXPORT_SHARED_FILE_SYSTEM)
         .at(Location.of(export.name()))
         .saw(other.name() + " is on the same file system", "")

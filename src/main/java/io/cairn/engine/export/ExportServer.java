@@ -2,8 +2,11 @@ package io.cairn.engine.export;
 
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Export;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Share;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,7 +17,7 @@ import java.util.Map;
  * One systemd unit with the exports that it serves: all NFS exports, all SMB shares, or the iSCSI
  * targets of one floating IP. They start and stop together.
  */
-record ExportServer(List<Layer.Export> exports, Cluster cluster) {
+record ExportServer(List<Export> exports, Cluster cluster) {
   ExportServer {
     exports = List.copyOf(exports);
   }
@@ -26,9 +29,9 @@ record ExportServer(List<Layer.Export> exports, Cluster cluster) {
   private record All(List<ExportServer> servers) {}
 
   private static List<ExportServer> find(Cluster cluster) {
-    Map<String, List<Layer.Export>> byUnit = new LinkedHashMap<>();
+    Map<String, List<Export>> byUnit = new LinkedHashMap<>();
     for (Layer layer : cluster.layers().values()) {
-      if (layer instanceof Layer.Export export) {
+      if (layer instanceof Export export) {
         byUnit.computeIfAbsent(unit(export, cluster), _ -> new ArrayList<>()).add(export);
       }
     }
@@ -46,11 +49,11 @@ record ExportServer(List<Layer.Export> exports, Cluster cluster) {
         .orElseThrow();
   }
 
-  private static String unit(Layer.Export export, Cluster cluster) {
+  private static String unit(Export export, Cluster cluster) {
     return Units.active(export, cluster).orElseThrow();
   }
 
-  Layer.Export first() {
+  Export first() {
     return exports.getFirst();
   }
 
@@ -89,24 +92,24 @@ record ExportServer(List<Layer.Export> exports, Cluster cluster) {
     return exports.stream().flatMap(each -> cluster.lowerLayers(each).stream()).distinct().toList();
   }
 
-  List<Layer.Address> addresses() {
+  List<Vip> addresses() {
     return exports.stream().map(cluster::addressOf).distinct().toList();
   }
 
   /** The file system or block device of an export. */
-  Layer storage(Layer.Export export) {
+  Layer storage(Export export) {
     return cluster.lowerLayers(export).stream()
-        .filter(lower -> !(lower instanceof Layer.Address))
+        .filter(lower -> !(lower instanceof Vip))
         .findFirst()
         .orElseThrow();
   }
 
   /** The mount point of an NFS export or SMB share. */
-  String mount(Layer.Export export) {
-    return ((Layer.FileSystem) storage(export)).mount();
+  String mount(Export export) {
+    return ((FileSystem) storage(export)).mount();
   }
 
-  String identity(Layer.Export export) {
+  String identity(Export export) {
     return export
         .share()
         .identity()

@@ -9,7 +9,7 @@ import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.readiness.ReadyState;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Export;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ record ExportStates(ExportServer server, Context context) {
         .toList();
   }
 
-  private LayerState on(Layer.Export export, NodeName node) {
+  private LayerState on(Export export, NodeName node) {
     State state =
         context
             .facts(node)
@@ -43,7 +43,7 @@ record ExportStates(ExportServer server, Context context) {
 
   private record State(Health health, Activity activity, String detail) {}
 
-  private State state(Layer.Export export, NodeName node, NodeFacts facts) {
+  private State state(Export export, NodeName node, NodeFacts facts) {
     ExportFacts seen = ExportFacts.of(server, facts);
     String location = server.protocol().location(export);
     boolean isWanted = context.activeOn(export).contains(node);

@@ -4,6 +4,7 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
+import io.cairn.graph.Export;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Share;
 import io.cairn.graph.name.LayerName;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  * @param words the change, for the plan
  * @param previousLayer the layer of an iSCSI target in the node's configuration; empty for NFS
  */
-record IdentityChange(Layer.Export export, String words, Optional<LayerName> previousLayer) {
+record IdentityChange(Export export, String words, Optional<LayerName> previousLayer) {
   /** A line of the installed script; see {@link IscsiServer#arguments}. */
   private static final Pattern TARGET =
       Pattern.compile("(?m)^ *\"\\$1\" (\\S+) (\\S+) (\\S+) (\\S+) .* # layer ");
@@ -84,7 +85,7 @@ record IdentityChange(Layer.Export export, String words, Optional<LayerName> pre
   }
 
   private static Optional<String> ofTarget(
-      MatchResult line, Layer.Export export, ExportServer server, String device) {
+      MatchResult line, Export export, ExportServer server, String device) {
     String target = line.group(3);
     boolean isSameTarget = target.equals(server.protocol().location(export));
     boolean isSameSerial = line.group(4).equals(server.identity(export));

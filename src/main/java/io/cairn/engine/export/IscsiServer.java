@@ -4,8 +4,10 @@ import io.cairn.engine.Context;
 import io.cairn.engine.Requirements;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
+import io.cairn.graph.Export;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Share;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +34,11 @@ record IscsiServer(ExportServer server) implements Protocol {
    * has put into its LUN, nor do so in a snapshot. Their rules follow this one, and all test the
    * signature that blkid found.
    */
-  private String rule(Layer.Export export) {
+  private String rule(Export export) {
     Layer volume = server.storage(export);
     Layer group =
         server.cluster().downFrom(volume).reversed().stream()
-            .filter(Layer.VolumeGroup.class::isInstance)
+            .filter(VolumeGroup.class::isInstance)
             .findFirst()
             .orElseThrow();
     return """
@@ -70,7 +72,7 @@ record IscsiServer(ExportServer server) implements Protocol {
   }
 
   @Override
-  public List<String> arguments(Layer.Export export, NodeName node, Context context) {
+  public List<String> arguments(Export export, NodeName node, Context context) {
     List<String> arguments =
         new ArrayList<>(
             List.of(
@@ -86,7 +88,7 @@ record IscsiServer(ExportServer server) implements Protocol {
 
   /** The default has the prefix that targetcli generates; RFC 3722 allows no capital and no _. */
   @Override
-  public String location(Layer.Export export) {
+  public String location(Export export) {
     String name = "iqn.2003-01.org.linux-iscsi." + server.cluster().name() + ":" + export.name();
     return share(export).iqn().orElse(name.replace('_', '-').toLowerCase(Locale.ROOT));
   }
@@ -104,7 +106,7 @@ record IscsiServer(ExportServer server) implements Protocol {
     return server.run("check");
   }
 
-  private static Share.Iscsi share(Layer.Export export) {
+  private static Share.Iscsi share(Export export) {
     return (Share.Iscsi) export.share();
   }
 }

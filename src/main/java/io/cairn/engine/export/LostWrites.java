@@ -4,7 +4,9 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.Export;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Share;
 import io.cairn.graph.storage.DrbdOptions;
 import java.util.Optional;
@@ -19,13 +21,13 @@ public final class LostWrites {
    * A paragraph for a command after which the resource may be in an earlier state; empty without a
    * LUN.
    */
-  public static Optional<String> initiatorWarning(Layer.Drbd resource, Cluster cluster) {
+  public static Optional<String> initiatorWarning(Drbd resource, Cluster cluster) {
     String initiators =
         cluster.groupOf(resource).members().stream()
             .flatMap(member -> cluster.upFrom(member).stream())
             .flatMap(
                 layer ->
-                    layer instanceof Layer.Export(_, _, Share.Iscsi target)
+                    layer instanceof Export(_, _, Share.Iscsi target)
                         ? target.initiators().stream()
                         : Stream.empty())
             .distinct()
@@ -47,10 +49,9 @@ public final class LostWrites {
   }
 
   /** Between the first two nodes; only the administrator fails over to a third replica. */
-  private static Optional<Finding> asynchronous(Layer.Export export, Cluster cluster) {
+  private static Optional<Finding> asynchronous(Export export, Cluster cluster) {
     return cluster.downFrom(export).stream()
-        .flatMap(
-            layer -> layer instanceof Layer.Drbd resource ? Stream.of(resource) : Stream.empty())
+        .flatMap(layer -> layer instanceof Drbd resource ? Stream.of(resource) : Stream.empty())
         .findFirst()
         .filter(resource -> !cluster.isSingle(resource))
         .filter(
@@ -71,9 +72,9 @@ public final class LostWrites {
   }
 
   /** "sync always" covers only write requests (Samba 4.22, source3/smbd/fileio.c, sync_file). */
-  private static Optional<Finding> copies(Layer.Export export, ExportServer server) {
+  private static Optional<Finding> copies(Export export, ExportServer server) {
     if (export.share() instanceof Share.Smb
-        && server.storage(export) instanceof Layer.FileSystem files
+        && server.storage(export) instanceof FileSystem files
         && !files.options().contains("sync")) {
       return Optional.of(
           Finding.warning(Code.EXPORT_UNSYNCED_COPIES)

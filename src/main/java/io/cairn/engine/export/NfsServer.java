@@ -4,7 +4,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.Requirements;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.ManagedFile;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Export;
 import io.cairn.graph.Share;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
@@ -56,7 +56,7 @@ record NfsServer(ExportServer server) implements Protocol {
   }
 
   /** With a fixed fsid, file handles do not depend on a device number (exports(5)). */
-  private String line(Layer.Export export) {
+  private String line(Export export) {
     List<String> options =
         new ArrayList<>(
             List.of("rw", "sync", "no_subtree_check", "fsid=" + server.identity(export)));
@@ -145,12 +145,12 @@ record NfsServer(ExportServer server) implements Protocol {
   }
 
   @Override
-  public List<String> arguments(Layer.Export export, NodeName node, Context context) {
+  public List<String> arguments(Export export, NodeName node, Context context) {
     return ExportFiles.directory(server.mount(export), share(export).directory());
   }
 
   @Override
-  public String location(Layer.Export export) {
+  public String location(Export export) {
     IpAddress address = server.cluster().addressOf(export).address().address();
     return (address.isIpv4() ? address : "[" + address.shortText() + "]")
         + ":"
@@ -158,7 +158,7 @@ record NfsServer(ExportServer server) implements Protocol {
   }
 
   /** Empty if the export is outside the one that has fsid 0. */
-  Optional<String> version4Path(Layer.Export export) {
+  Optional<String> version4Path(Export export) {
     String path = path(export);
     String root =
         server.exports().stream()
@@ -204,11 +204,11 @@ record NfsServer(ExportServer server) implements Protocol {
     return server.run("check");
   }
 
-  String path(Layer.Export export) {
+  String path(Export export) {
     return share(export).directory().in(server.mount(export));
   }
 
-  private static Share.Nfs share(Layer.Export export) {
+  private static Share.Nfs share(Export export) {
     return (Share.Nfs) export.share();
   }
 }

@@ -1,8 +1,8 @@
 package io.cairn.engine.export;
 
 import io.cairn.engine.step.ManagedFile;
+import io.cairn.graph.Export;
 import io.cairn.graph.FirewallPorts;
-import io.cairn.graph.Layer;
 import io.cairn.graph.Share;
 import io.cairn.graph.name.LayerName;
 import java.util.List;
@@ -32,7 +32,7 @@ final class NfsVersion3 {
 
   private NfsVersion3() {}
 
-  static boolean isOf(Layer.Export export) {
+  static boolean isOf(Export export) {
     return export.share() instanceof Share.Nfs nfs && nfs.hasVersion3();
   }
 

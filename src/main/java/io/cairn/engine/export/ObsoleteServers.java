@@ -12,6 +12,7 @@ import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
@@ -40,7 +41,7 @@ final class ObsoleteServers {
     List<Layer> layers = cluster.bottomUpOn(node);
     List<String> targets =
         layers.stream()
-            .filter(Layer.Drbd.class::isInstance)
+            .filter(Drbd.class::isInstance)
             .map(resource -> Units.target(resource.name()))
             .toList();
     return context.facts(node).stream()

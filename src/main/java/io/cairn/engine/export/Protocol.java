@@ -4,7 +4,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.Requirements;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.ManagedFile;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Export;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 
@@ -30,10 +30,10 @@ sealed interface Protocol permits NfsServer, SambaServer, IscsiServer {
   }
 
   /** The arguments with which the protocol's script receives an export. */
-  List<String> arguments(Layer.Export export, NodeName node, Context context);
+  List<String> arguments(Export export, NodeName node, Context context);
 
   /** The address of an export, as a client types it. */
-  String location(Layer.Export export);
+  String location(Export export);
 
   /** Shell that prints each export of the node's administrator that Cairn's server would end. */
   default String foreignExports() {

@@ -3,7 +3,7 @@ package io.cairn.engine.export;
 import io.cairn.engine.Context;
 import io.cairn.engine.Requirements;
 import io.cairn.engine.step.ManagedFile;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Export;
 import io.cairn.graph.Share;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
@@ -57,7 +57,7 @@ record SambaServer(ExportServer server) implements Protocol {
   }
 
   /** A client reopens its files after a failover, and would not notice writes lost from a cache. */
-  private String section(Layer.Export export) {
+  private String section(Export export) {
     Share.Directory directory = share(export).directory();
     Share.Owner owner = directory.owner().orElse(Share.Owner.NOBODY);
     return """
@@ -96,12 +96,12 @@ record SambaServer(ExportServer server) implements Protocol {
   }
 
   @Override
-  public List<String> arguments(Layer.Export export, NodeName node, Context context) {
+  public List<String> arguments(Export export, NodeName node, Context context) {
     return ExportFiles.directory(server.mount(export), share(export).directory());
   }
 
   @Override
-  public String location(Layer.Export export) {
+  public String location(Export export) {
     return "//" + server.cluster().addressOf(export).address().address() + "/" + export.name();
   }
 
@@ -126,7 +126,7 @@ record SambaServer(ExportServer server) implements Protocol {
     return server.run("check");
   }
 
-  private static Share.Smb share(Layer.Export export) {
+  private static Share.Smb share(Export export) {
     return (Share.Smb) export.share();
   }
 }

@@ -2,8 +2,17 @@ package io.cairn.engine.fact;
 
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.Volume;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.ArrayName;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
@@ -21,22 +30,20 @@ public final class DeviceNames {
   /** The layer's device on that node; empty if it has none, or its path is not known in advance. */
   public static Optional<DevicePath> of(Layer layer, NodeName node, Cluster cluster) {
     return switch (layer) {
-      case Layer.Partition _ ->
-          Optional.of(new DevicePath("/dev/disk/by-partlabel/" + layer.name()));
-      case Layer.Raid _ ->
+      case Partition _ -> Optional.of(new DevicePath("/dev/disk/by-partlabel/" + layer.name()));
+      case Raid _ ->
           Optional.of(new DevicePath("/dev/disk/by-id/md-name-" + array(layer.name(), node)));
       // not /dev/mapper/NAME, which drbd.sh takes for a logical volume after an interrupted growth
       case Luks luks -> Optional.of(new DevicePath("/dev/disk/by-id/dm-name-" + luks.mapping()));
-      case Layer.Volume _ -> group(layer, node, cluster).map(vg -> mapped(vg, layer.name()));
-      case Layer.Existing existing -> Optional.of(existing(existing, node, cluster));
+      case Volume _ -> group(layer, node, cluster).map(vg -> mapped(vg, layer.name()));
+      case ExistingLayer existing -> Optional.of(existing(existing, node, cluster));
       // a DRBD minor number is allocated later; the others are not block devices
-      case Layer.Drbd _, Layer.VolumeGroup _, Layer.ThinPool _, Layer.FileSystem _, Layer.Top _ ->
-          Optional.empty();
+      case Drbd _, VolumeGroup _, ThinPool _, FileSystem _, TopLayer _ -> Optional.empty();
     };
   }
 
   /** The device of an existing partition, array or logical volume on that node. */
-  public static DevicePath existing(Layer.Existing layer, NodeName node, Cluster cluster) {
+  public static DevicePath existing(ExistingLayer layer, NodeName node, Cluster cluster) {
     return switch (layer.kind()) {
       case ExistingDevice.Partition partition ->
           new DevicePath(partition.pathOn(cluster.below(layer, node).text()));
@@ -71,7 +78,7 @@ public final class DeviceNames {
     return layer(cluster.below(volume, node), cluster)
         .flatMap(
             lower ->
-                lower instanceof Layer.ThinPool
+                lower instanceof ThinPool
                     ? group(lower, node, cluster)
                     : Optional.of(lower.name()));
   }

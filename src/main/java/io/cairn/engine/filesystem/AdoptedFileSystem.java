@@ -4,7 +4,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
@@ -16,10 +16,9 @@ import java.util.Optional;
  *
  * @param previousLabel an empty string if it has none
  */
-public record AdoptedFileSystem(Layer.FileSystem layer, DevicePath device, String previousLabel) {
+public record AdoptedFileSystem(FileSystem layer, DevicePath device, String previousLabel) {
   /** Empty unless a hand-over has to label the layer's file system on that node. */
-  public static Optional<AdoptedFileSystem> of(
-      Layer.FileSystem layer, NodeName node, Context context) {
+  public static Optional<AdoptedFileSystem> of(FileSystem layer, NodeName node, Context context) {
     return context
         .facts(node)
         .filter(_ -> context.isAdopting() && layer.format() != FileSystemFormat.GFS2)
@@ -28,7 +27,7 @@ public record AdoptedFileSystem(Layer.FileSystem layer, DevicePath device, Strin
   }
 
   private static Optional<AdoptedFileSystem> of(
-      Layer.FileSystem layer, DevicePath device, FileSystemFacts facts) {
+      FileSystem layer, DevicePath device, FileSystemFacts facts) {
     boolean isMounted =
         facts
             .node()

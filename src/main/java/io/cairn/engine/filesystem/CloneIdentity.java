@@ -1,7 +1,7 @@
 package io.cairn.engine.filesystem;
 
 import io.cairn.engine.step.Command;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.shell.Shell;
 import java.util.List;
@@ -19,7 +19,7 @@ public final class CloneIdentity {
    * @throws IllegalArgumentException for Btrfs: the kernel treats devices with one UUID as one file
    *     system (btrfs(5)), so such a clone must never appear
    */
-  public static List<Command> renew(Layer.FileSystem clone, DevicePath device) {
+  public static List<Command> renew(FileSystem clone, DevicePath device) {
     String label = Shell.quote(Label.of(clone));
     String on = Shell.quote(device.text());
     return switch (clone.format()) {

@@ -2,12 +2,12 @@ package io.cairn.engine.filesystem;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.step.ManagedFile;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 
 /** The label and the unit that make an existing file system a layer. */
 public record DeclaredMount(String label, ManagedFile unit) {
-  public static DeclaredMount of(Layer.FileSystem layer, NodeName node, Context context) {
+  public static DeclaredMount of(FileSystem layer, NodeName node, Context context) {
     return new DeclaredMount(
         Label.of(layer),
         MountUnit.file(

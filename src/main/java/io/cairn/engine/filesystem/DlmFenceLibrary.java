@@ -9,7 +9,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
 import io.cairn.shell.Reply;
@@ -21,7 +21,7 @@ import java.util.Optional;
  * 13 has it, that name is still libstonithd.so.26, but the library is libstonithd.so.56. The two
  * functions that DLM uses are the same in both.
  */
-record DlmFenceLibrary(Layer.FileSystem layer, NodeName node) {
+record DlmFenceLibrary(FileSystem layer, NodeName node) {
   /** The dynamic linker searches /usr/lib last, so a package's library precedes the link. */
   private static final String STATE =
       """

@@ -7,7 +7,7 @@ import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 
 /**
@@ -15,7 +15,7 @@ import io.cairn.graph.name.NodeName;
  * because administrators label theirs {@code home} or {@code data} too. So Cairn's mount unit is
  * written before the file system, and removed after it.
  */
-record FileSystemClaim(Layer.FileSystem layer, NodeName node, Cluster cluster) {
+record FileSystemClaim(FileSystem layer, NodeName node, Cluster cluster) {
   private boolean isNeeded() {
     return cluster.below(layer, node) instanceof Below.OnLayer(var lower)
         && cluster.layer(lower).isExisting();

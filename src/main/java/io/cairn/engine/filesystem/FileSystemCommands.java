@@ -4,7 +4,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.CreationMarker;
 import io.cairn.engine.systemd.MountHolders;
 import io.cairn.engine.systemd.Units;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
@@ -18,7 +18,7 @@ final class FileSystemCommands {
    * mke2fs(8) without a terminal does not; the step's guard protects all formats.
    */
   static Command make(FileSystemGuards on) {
-    Layer.FileSystem layer = on.layer();
+    FileSystem layer = on.layer();
     DevicePath device = on.device();
     String label = Label.of(layer);
     return switch (layer.format()) {
@@ -66,11 +66,11 @@ final class FileSystemCommands {
   }
 
   /** The marker that exists on the node while the file system is being created. */
-  static CreationMarker begun(Layer.FileSystem layer) {
+  static CreationMarker begun(FileSystem layer) {
     return new CreationMarker("/var/lib/cairn/filesystem/" + layer.name() + ".started");
   }
 
-  static Command directory(Layer.FileSystem layer) {
+  static Command directory(FileSystem layer) {
     return Command.exec("mkdir", "--parents", "--", layer.mount());
   }
 
@@ -78,7 +78,7 @@ final class FileSystemCommands {
    * Makes the mount point immutable (chattr(1)), so that not even root can write there while it is
    * unmounted.
    */
-  static Command seal(Layer.FileSystem layer) {
+  static Command seal(FileSystem layer) {
     Command seal = Command.exec("chattr", "+i", "--", layer.mount());
     return WelcomePages.mayBeIn(layer)
         ? Command.script(WelcomePages.deletion(layer) + seal.toShell())
@@ -86,17 +86,17 @@ final class FileSystemCommands {
   }
 
   /** Mounts the file system. */
-  static Command start(Layer.FileSystem layer) {
+  static Command start(FileSystem layer) {
     return Command.exec("systemctl", "start", "--", unit(layer));
   }
 
   /** Applies changed options by a remount. */
-  static Command remount(Layer.FileSystem layer) {
+  static Command remount(FileSystem layer) {
     return Command.exec("systemctl", "reload", "--", unit(layer));
   }
 
   /** Unmounts the file system; if it is busy, names the processes. */
-  static Command stop(Layer.FileSystem layer) {
+  static Command stop(FileSystem layer) {
     String path = Shell.quote(layer.mount());
     return Command.script(
         """
@@ -120,7 +120,7 @@ final class FileSystemCommands {
   }
 
   /** Removes the mount point and the unit, if they exist. */
-  static Command remove(Layer.FileSystem layer) {
+  static Command remove(FileSystem layer) {
     return Command.script(
         Script.of(
                 """
@@ -140,7 +140,7 @@ final class FileSystemCommands {
             .text());
   }
 
-  private static String unit(Layer.FileSystem layer) {
+  private static String unit(FileSystem layer) {
     return Units.mount(layer.mount());
   }
 }

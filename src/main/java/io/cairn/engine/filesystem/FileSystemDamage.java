@@ -5,7 +5,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Alerting;
 import io.cairn.engine.fact.Mounts;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
 import io.cairn.shell.Script;
@@ -19,7 +19,7 @@ import java.util.Locale;
  * The damage that the kernel has noticed in a mounted file system. The findings belong to the
  * layer's state, so they refuse no plan: a replica has the same damage, and a new mount may help.
  */
-record FileSystemDamage(Layer.FileSystem layer, NodeName node) {
+record FileSystemDamage(FileSystem layer, NodeName node) {
   private static final String FUNCTIONS =
       Script.resource(FileSystemDamage.class, "damage.sh").withoutFinalNewline().text();
 

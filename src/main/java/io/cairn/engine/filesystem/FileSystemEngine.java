@@ -16,6 +16,7 @@ import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
@@ -37,7 +38,7 @@ public final class FileSystemEngine
 
   @Override
   public boolean owns(Layer layer) {
-    return layer instanceof Layer.FileSystem;
+    return layer instanceof FileSystem;
   }
 
   @Override
@@ -213,12 +214,12 @@ public final class FileSystemEngine
                     new DlmFenceLibrary(layer, node).finding(facts.node()).stream()));
   }
 
-  static String unitPath(Layer.FileSystem layer) {
+  static String unitPath(FileSystem layer) {
     return Units.path(Units.mount(layer.mount()));
   }
 
-  private static Layer.FileSystem fileSystem(Layer layer) {
-    if (layer instanceof Layer.FileSystem fileSystem) {
+  private static FileSystem fileSystem(Layer layer) {
+    if (layer instanceof FileSystem fileSystem) {
       return fileSystem;
     }
     throw new IllegalArgumentException("This is a bug in Cairn: no file system: " + layer.name());

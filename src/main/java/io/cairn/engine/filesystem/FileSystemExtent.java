@@ -4,7 +4,10 @@ import io.cairn.engine.fact.DeviceNames;
 import io.cairn.engine.step.Guard;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Volume;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -28,11 +31,11 @@ record FileSystemExtent(Optional<Size> now, Optional<Size> least) {
   /** The kernel's minimum (fs/btrfs/ioctl.c, btrfs_ioctl_resize). */
   static final Size LEAST_BTRFS = Size.mebibytes(256);
 
-  static FileSystemExtent of(Layer.FileSystem layer, FileSystemFacts facts) {
+  static FileSystemExtent of(FileSystem layer, FileSystemFacts facts) {
     return new FileSystemExtent(number(layer, facts, "size"), number(layer, facts, "least"));
   }
 
-  private static Optional<Size> number(Layer.FileSystem layer, FileSystemFacts facts, String word) {
+  private static Optional<Size> number(FileSystem layer, FileSystemFacts facts, String word) {
     return Optional.of(facts.unit(layer.name(), word))
         .filter(text -> text.matches(NUMBER))
         .map(text -> new Size(Long.parseLong(text)));
@@ -47,7 +50,7 @@ record FileSystemExtent(Optional<Size> now, Optional<Size> least) {
    * The smallest acceptable size: the minimum plus a tenth, for estimation errors and working
    * space.
    */
-  Optional<Size> wanted(Layer.FileSystem layer) {
+  Optional<Size> wanted(FileSystem layer) {
     return least
         .map(size -> new Size(size.bytes() + size.bytes() / 10))
         .map(
@@ -59,7 +62,7 @@ record FileSystemExtent(Optional<Size> now, Optional<Size> least) {
   }
 
   /** The reason for {@link #wanted}, in words. */
-  String reason(Layer.FileSystem layer) {
+  String reason(FileSystem layer) {
     return layer.format() == FileSystemFormat.BTRFS
             && wanted(layer).equals(Optional.of(LEAST_BTRFS))
         ? "the kernel's minimum size for Btrfs"
@@ -76,9 +79,9 @@ record FileSystemExtent(Optional<Size> now, Optional<Size> least) {
    * The probe fragment for a volume that is larger than declared. It prints {@code least BYTES},
    * and {@code size BYTES} for an unmounted file system.
    */
-  static String measure(Layer.FileSystem layer, NodeName node, Cluster cluster) {
+  static String measure(FileSystem layer, NodeName node, Cluster cluster) {
     Layer lower = cluster.lowerLayers(layer).stream().findFirst().orElse(layer);
-    if (lower instanceof Layer.Drbd resource && resource.pair().isPresent()) {
+    if (lower instanceof Drbd resource && resource.pair().isPresent()) {
       LayerName pair = resource.pair().get().lower();
       return cluster.nodesOf(cluster.layer(pair)).contains(node)
           ? measureBelow(layer, resource.name(), pair)
@@ -115,7 +118,7 @@ record FileSystemExtent(Optional<Size> now, Optional<Size> least) {
    * Measures the file system on the lower resource, while the stacked one is not up and may not be
    * inserted yet.
    */
-  private static String measureBelow(Layer.FileSystem layer, LayerName upper, LayerName pair) {
+  private static String measureBelow(FileSystem layer, LayerName upper, LayerName pair) {
     String least = least(layer, "\"$lower\"");
     return Script.of(
             """
@@ -136,12 +139,12 @@ record FileSystemExtent(Optional<Size> now, Optional<Size> least) {
   }
 
   private static Optional<Size> declared(Layer lower) {
-    return lower instanceof Layer.Volume
+    return lower instanceof Volume
         ? lower.fixedSize().map(bytes -> Extents.holding(bytes).size())
         : Optional.empty();
   }
 
-  private static String size(Layer.FileSystem layer, String device) {
+  private static String size(FileSystem layer, String device) {
     return switch (layer.format()) {
       case EXT4 -> ext4Size(device);
       case BTRFS ->
@@ -162,7 +165,7 @@ record FileSystemExtent(Optional<Size> now, Optional<Size> least) {
         + " 2> /dev/null | awk '/^Block count:/ { n = $3 } /^Block size:/ { s = $3 } END { printf \"%.0f\\n\", n * s }'";
   }
 
-  private static String least(Layer.FileSystem layer, String device) {
+  private static String least(FileSystem layer, String device) {
     return switch (layer.format()) {
       // in blocks (resize2fs(8), -P); read-only, and works while mounted
       case EXT4 ->
@@ -176,7 +179,7 @@ record FileSystemExtent(Optional<Size> now, Optional<Size> least) {
   }
 
   /** The file system on the device reports at most that size. */
-  static Guard isWithin(Layer.FileSystem layer, DevicePath device, Size size) {
+  static Guard isWithin(FileSystem layer, DevicePath device, Size size) {
     return Guard.that(
         "the file system on " + device + " uses at most " + size,
         switch (layer.format()) {

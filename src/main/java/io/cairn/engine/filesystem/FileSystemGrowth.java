@@ -6,7 +6,7 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
 import io.cairn.graph.unit.Size;
@@ -17,8 +17,7 @@ import java.util.Optional;
  * The online growth of a mounted file system whose device is, or will be, larger (resize2fs(8),
  * xfs_growfs(8), btrfs-filesystem(8), gfs2_grow(8)). Only ext4 could grow while unmounted.
  */
-record FileSystemGrowth(
-    Layer.FileSystem layer, NodeName node, Context context, FileSystemFacts facts) {
+record FileSystemGrowth(FileSystem layer, NodeName node, Context context, FileSystemFacts facts) {
 
   /**
    * The space that a file system may leave unused at the end of its device. ext4 drops a last block
@@ -34,7 +33,7 @@ record FileSystemGrowth(
   }
 
   /** A command that prints the device mounted at the layer's mount point, if any. */
-  static String source(Layer.FileSystem layer) {
+  static String source(FileSystem layer) {
     return source(Shell.quote(layer.mount()));
   }
 
@@ -48,11 +47,11 @@ record FileSystemGrowth(
    * The probe fragment that prints {@code size BYTES} for the file system mounted from {@code
    * $source}.
    */
-  static String measure(Layer.FileSystem layer) {
+  static String measure(FileSystem layer) {
     return "printf 'size %s\\n' \"$(" + bytes(layer, "\"$source\"") + ")\"";
   }
 
-  private static String bytes(Layer.FileSystem layer, String device) {
+  private static String bytes(FileSystem layer, String device) {
     String path = Shell.quote(layer.mount());
     return switch (layer.format()) {
       case EXT4 -> FileSystemExtent.ext4Size(device);

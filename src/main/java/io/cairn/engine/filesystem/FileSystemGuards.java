@@ -5,8 +5,17 @@ import io.cairn.engine.step.BlankDevice;
 import io.cairn.engine.step.DeviceIdentity;
 import io.cairn.engine.step.Guard;
 import io.cairn.graph.Below;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.Volume;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
@@ -20,8 +29,8 @@ import java.util.List;
  *
  * @param device the block device below the file system
  */
-record FileSystemGuards(Layer.FileSystem layer, NodeName node, DevicePath device, Context context) {
-  static FileSystemGuards of(Layer.FileSystem layer, NodeName node, Context context) {
+record FileSystemGuards(FileSystem layer, NodeName node, DevicePath device, Context context) {
+  static FileSystemGuards of(FileSystem layer, NodeName node, Context context) {
     return new FileSystemGuards(layer, node, context.deviceBelow(layer, node), context);
   }
 
@@ -48,10 +57,9 @@ record FileSystemGuards(Layer.FileSystem layer, NodeName node, DevicePath device
 
   private List<Guard> isOf(Layer lower) {
     return switch (lower) {
-      case Layer.Partition _, Layer.Raid _, Luks _, Layer.Existing _, Layer.Volume _ ->
-          List.of(isBlockDevice());
-      case Layer.Drbd drbd -> DeviceIdentity.guards(drbd, device);
-      case Layer.VolumeGroup _, Layer.ThinPool _, Layer.FileSystem _, Layer.Top _ ->
+      case Partition _, Raid _, Luks _, ExistingLayer _, Volume _ -> List.of(isBlockDevice());
+      case Drbd drbd -> DeviceIdentity.guards(drbd, device);
+      case VolumeGroup _, ThinPool _, FileSystem _, TopLayer _ ->
           throw new IllegalStateException(
               "This is a bug in Cairn: " + layer.name() + " over no block device");
     };

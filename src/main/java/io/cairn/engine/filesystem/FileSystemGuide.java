@@ -2,13 +2,13 @@ package io.cairn.engine.filesystem;
 
 import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerSizes;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.LayerName;
 import io.cairn.shell.Shell;
 import java.util.List;
 import java.util.Optional;
 
-record FileSystemGuide(Layer.FileSystem layer) implements LayerGuide {
+record FileSystemGuide(FileSystem layer) implements LayerGuide {
   @Override
   public List<String> size(LayerSizes measure) {
     return List.of("The size is that of " + measure.sizeBelow(layer) + ".");

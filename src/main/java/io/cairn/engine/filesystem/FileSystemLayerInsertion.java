@@ -11,6 +11,7 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
@@ -29,7 +30,7 @@ import java.util.Optional;
  * before the unmount until then, the mount unit is blocked on all nodes, as during a shrink.
  */
 record FileSystemLayerInsertion(
-    Layer.FileSystem layer,
+    FileSystem layer,
     NodeName node,
     Context context,
     FileSystemFacts facts,
@@ -41,7 +42,7 @@ record FileSystemLayerInsertion(
    * exist yet.
    */
   static Optional<FileSystemLayerInsertion> of(
-      Layer.FileSystem layer, NodeName node, Context context, FileSystemFacts facts) {
+      FileSystem layer, NodeName node, Context context, FileSystemFacts facts) {
     return context
         .pendingInsertion(layer, node)
         .map(still -> new FileSystemLayerInsertion(layer, node, context, facts, still));

@@ -16,7 +16,7 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Mobility;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ import java.util.Set;
 
 /** The planner for one file system on one node. */
 final class FileSystemPlanner {
-  private final Layer.FileSystem layer;
+  private final FileSystem layer;
   private final NodeName node;
   private final Context context;
   private final FileSystemFacts facts;
@@ -42,7 +42,7 @@ final class FileSystemPlanner {
   /** Whether the backing device is inactive for a part of the plan. */
   private final boolean isPausedBelow;
 
-  FileSystemPlanner(Layer.FileSystem layer, NodeName node, Context context, FileSystemFacts facts) {
+  FileSystemPlanner(FileSystem layer, NodeName node, Context context, FileSystemFacts facts) {
     this.layer = layer;
     this.node = node;
     this.context = context;
@@ -99,12 +99,12 @@ final class FileSystemPlanner {
   }
 
   /** The node that runs the one-time steps of a file system that several nodes mount. */
-  private static NodeName first(Layer.FileSystem layer, Context context) {
+  private static NodeName first(FileSystem layer, Context context) {
     return context.activeOn(layer).getFirst();
   }
 
   /** Whether that node runs the file system's one-time steps. */
-  static boolean doesOnce(Layer.FileSystem layer, NodeName node, Context context) {
+  static boolean doesOnce(FileSystem layer, NodeName node, Context context) {
     return !context.cluster().isShared(layer) || first(layer, context).equals(node);
   }
 
@@ -278,7 +278,7 @@ final class FileSystemPlanner {
   }
 
   /** The conditions for reading or writing the device. */
-  static Set<Condition> needed(Layer.FileSystem layer, NodeName node, Context context) {
+  static Set<Condition> needed(FileSystem layer, NodeName node, Context context) {
     Set<Condition> needed = new HashSet<>(context.belowReady(layer, node));
     needed.add(NodeCondition.PACKAGES.on(node));
     context.cluster().lowerLayers(layer).stream()
@@ -288,12 +288,12 @@ final class FileSystemPlanner {
   }
 
   /** Mounts an existing file system. */
-  static Step mount(Layer.FileSystem layer, NodeName node, Context context) {
+  static Step mount(FileSystem layer, NodeName node, Context context) {
     return mounting(layer, node, context, "the file system is not mounted").build();
   }
 
   private static Step.Builder mounting(
-      Layer.FileSystem layer, NodeName node, Context context, String why) {
+      FileSystem layer, NodeName node, Context context, String why) {
     FileSystemGuards guards = FileSystemGuards.of(layer, node, context);
     Step.Builder step =
         Step.layer(layer.name(), "mount", node)
@@ -316,12 +316,11 @@ final class FileSystemPlanner {
   }
 
   /** Unmounts the file system; its upper layers have been stopped. */
-  static Step unmount(Layer.FileSystem layer, NodeName node, Context context) {
+  static Step unmount(FileSystem layer, NodeName node, Context context) {
     return unmounting(layer, node, context, "the file system is mounted").build();
   }
 
-  static Step.Builder unmounting(
-      Layer.FileSystem layer, NodeName node, Context context, String why) {
+  static Step.Builder unmounting(FileSystem layer, NodeName node, Context context, String why) {
     Set<Condition> above = new HashSet<>();
     context
         .cluster()

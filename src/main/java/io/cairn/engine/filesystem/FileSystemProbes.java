@@ -4,6 +4,7 @@ import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.BlankDevice;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -22,11 +23,11 @@ final class FileSystemProbes {
 
   static List<Probe> of(Cluster cluster, NodeName node) {
     List<Probe> probes = new ArrayList<>();
-    List<Layer.FileSystem> layers = on(cluster, node);
+    List<FileSystem> layers = on(cluster, node);
     if (!layers.isEmpty()) {
       probes.add(new Probe(CONTENTS, contents(layers, cluster, node)));
     }
-    for (Layer.FileSystem layer : layers) {
+    for (FileSystem layer : layers) {
       probes.add(Probe.file(FileSystemEngine.unitPath(layer)));
       probes.add(
           new Probe(
@@ -64,7 +65,7 @@ final class FileSystemProbes {
   // ambivalent ones. It also exits 2 if it cannot open the device, so that is tested first. Reading
   // a device with suspended I/O blocks forever. A resource's minor is only in its file, so all DRBD
   // devices are probed.
-  private static String contents(List<Layer.FileSystem> layers, Cluster cluster, NodeName node) {
+  private static String contents(List<FileSystem> layers, Cluster cluster, NodeName node) {
     String devices =
         layers.stream()
             .map(layer -> Probe.wordBelow(layer, node, cluster))
@@ -91,7 +92,7 @@ final class FileSystemProbes {
   }
 
   // a mount hides the directory below it, so that is not examined
-  private static String pointScript(Layer.FileSystem layer, NodeName node) {
+  private static String pointScript(FileSystem layer, NodeName node) {
     return Script.resource(FileSystemProbes.class, "mount-point-probe.sh")
         .with("mountPoint", layer.mount())
         .with("unit", Units.mount(layer.mount()))
@@ -128,18 +129,18 @@ final class FileSystemProbes {
     return "filesystem:errors:" + layer;
   }
 
-  static List<Layer.FileSystem> on(Cluster cluster, NodeName node) {
+  static List<FileSystem> on(Cluster cluster, NodeName node) {
     return only(cluster.bottomUpOn(node));
   }
 
-  static List<Layer.FileSystem> all(Cluster cluster) {
+  static List<FileSystem> all(Cluster cluster) {
     return only(cluster.bottomUp());
   }
 
-  private static List<Layer.FileSystem> only(List<Layer> layers) {
+  private static List<FileSystem> only(List<Layer> layers) {
     return layers.stream()
-        .filter(Layer.FileSystem.class::isInstance)
-        .map(Layer.FileSystem.class::cast)
+        .filter(FileSystem.class::isInstance)
+        .map(FileSystem.class::cast)
         .toList();
   }
 }

@@ -8,6 +8,8 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
@@ -18,10 +20,10 @@ import java.util.Set;
 
 /** The removal of a file system and its data; only when it, or a layer below it, was named. */
 final class FileSystemRemoval {
-  private final Layer.FileSystem layer;
+  private final FileSystem layer;
   private final Context context;
 
-  FileSystemRemoval(Layer.FileSystem layer, Context context) {
+  FileSystemRemoval(FileSystem layer, Context context) {
     this.layer = layer;
     this.context = context;
   }
@@ -83,7 +85,7 @@ final class FileSystemRemoval {
   /** If no replica can be promoted any more, the removal of the resource wipes the disk. */
   private boolean isWipedFromBelow() {
     return context.cluster().lowerLayers(layer).stream()
-        .anyMatch(lower -> lower instanceof Layer.Drbd && context.mayDestroy(lower));
+        .anyMatch(lower -> lower instanceof Drbd && context.mayDestroy(lower));
   }
 
   private List<Step> activateBelow(NodeName node) {

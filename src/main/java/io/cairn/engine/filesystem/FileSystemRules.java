@@ -10,7 +10,8 @@ import io.cairn.engine.fact.BlockDevices.Device;
 import io.cairn.engine.fact.Mounts;
 import io.cairn.engine.step.BlankDevice;
 import io.cairn.graph.Below;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Manual;
 import io.cairn.graph.Mobility;
 import io.cairn.graph.name.DevicePath;
@@ -30,8 +31,7 @@ final class FileSystemRules {
   private FileSystemRules() {}
 
   /** The findings for one surveyed node. */
-  static List<Finding> of(
-      Layer.FileSystem layer, NodeName node, Context context, FileSystemFacts facts) {
+  static List<Finding> of(FileSystem layer, NodeName node, Context context, FileSystemFacts facts) {
     if (context.isConverted(layer, node)) {
       return List.of();
     }
@@ -75,11 +75,7 @@ final class FileSystemRules {
    * one.
    */
   private static boolean isStillThere(
-      Layer.FileSystem layer,
-      NodeName node,
-      Context context,
-      FileSystemFacts facts,
-      Mounts.Mount mount) {
+      FileSystem layer, NodeName node, Context context, FileSystemFacts facts, Mounts.Mount mount) {
     return FileSystemLayerInsertion.of(layer, node, context, facts)
         .flatMap(lifting -> facts.node().blocks().at(lifting.device()))
         .filter(device -> facts.source(mount).filter(device::equals).isPresent())
@@ -90,7 +86,7 @@ final class FileSystemRules {
    * The finding for a file system that is mounted on several nodes, although only one may mount it
    * at a time.
    */
-  static Optional<Finding> twice(Layer.FileSystem layer, Context context) {
+  static Optional<Finding> twice(FileSystem layer, Context context) {
     List<NodeName> nodes =
         context.cluster().nodesOf(layer).stream()
             .filter(
@@ -117,8 +113,8 @@ final class FileSystemRules {
    * XFS depends on the sector size of the device it was created on, and a replicated device has the
    * sector size of the local backing disk.
    */
-  static Optional<Finding> sectors(Layer.FileSystem layer, Context context) {
-    Optional<Layer.Drbd> base = context.cluster().mobility(layer).resource();
+  static Optional<Finding> sectors(FileSystem layer, Context context) {
+    Optional<Drbd> base = context.cluster().mobility(layer).resource();
     if (layer.format() != FileSystemFormat.XFS || base.isEmpty()) {
       return Optional.empty();
     }
@@ -151,12 +147,12 @@ final class FileSystemRules {
   }
 
   /** Whether the signature has the type and label of this layer's file system. */
-  static boolean isOurs(DeviceSignature.Holds holds, Layer.FileSystem layer) {
+  static boolean isOurs(DeviceSignature.Holds holds, FileSystem layer) {
     return holds.type().equals(layer.format().word())
         && holds.label().equals(Optional.of(Label.of(layer)));
   }
 
-  private static Finding missing(Layer.FileSystem layer, NodeName node, DevicePath device) {
+  private static Finding missing(FileSystem layer, NodeName node, DevicePath device) {
     return Finding.error(Code.FS_DISK_NOT_FOUND)
         .at(Location.on(node, device))
         .saw("no such device", "the disk below " + layer.name())
@@ -167,7 +163,7 @@ final class FileSystemRules {
 
   private static Optional<Finding> foreign(
       FileSystemClaim claim, DevicePath device, DeviceSignature content, FileSystemFacts facts) {
-    Layer.FileSystem layer = claim.layer();
+    FileSystem layer = claim.layer();
     NodeName node = claim.node();
     boolean mayBeOurs = !claim.isMissing(facts.node());
     String seen =
@@ -206,7 +202,7 @@ final class FileSystemRules {
 
   /** Never suggests wiping a device that is in use, or that Cairn formatted for this layer. */
   private static String wayOut(
-      Layer.FileSystem layer,
+      FileSystem layer,
       NodeName node,
       DevicePath device,
       DeviceSignature content,
@@ -241,7 +237,7 @@ final class FileSystemRules {
   }
 
   private static Optional<Finding> used(
-      Layer.FileSystem layer, NodeName node, Device found, FileSystemFacts facts, Context context) {
+      FileSystem layer, NodeName node, Device found, FileSystemFacts facts, Context context) {
     List<String> users = new ArrayList<>();
     found.mountPoints().stream().filter("[SWAP]"::equals).forEach(_ -> users.add("used as swap"));
     BlockDevices blocks = facts.node().blocks();
@@ -276,7 +272,7 @@ final class FileSystemRules {
   }
 
   private static Finding wrongSource(
-      Layer.FileSystem layer, NodeName node, DevicePath device, Mounts.Mount mount) {
+      FileSystem layer, NodeName node, DevicePath device, Mounts.Mount mount) {
     return Finding.error(Code.FS_WRONG_DEVICE)
         .at(Location.on(node, layer.mount()))
         .saw(mount.source() + " (" + mount.type() + ")", device.text())
@@ -285,7 +281,7 @@ final class FileSystemRules {
             "Stop the processes that use the mount, then:\numount " + layer.mount());
   }
 
-  private static Optional<Finding> point(Layer.FileSystem layer, NodeName node, MountPoint point) {
+  private static Optional<Finding> point(FileSystem layer, NodeName node, MountPoint point) {
     String seen =
         switch (point) {
           case MountPoint.Mounted _, MountPoint.Absent _ -> "";

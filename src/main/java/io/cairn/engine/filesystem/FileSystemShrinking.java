@@ -11,7 +11,7 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Mobility;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * interruption e2fsck(8) runs before anything else (decision 0017). XFS cannot shrink.
  */
 record FileSystemShrinking(
-    Layer.FileSystem layer, NodeName node, Context context, FileSystemFacts facts) {
+    FileSystem layer, NodeName node, Context context, FileSystemFacts facts) {
 
   /** Whether the file system can fit on a device of that size. */
   Shrinking to(Size device) {
@@ -297,7 +297,7 @@ record FileSystemShrinking(
   }
 
   /** The mount unit on that node is no longer blocked. */
-  static Condition released(Layer.FileSystem layer, NodeName node) {
+  static Condition released(FileSystem layer, NodeName node) {
     return LayerCondition.RELEASED.of(layer.name(), node);
   }
 }

@@ -4,7 +4,7 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Alerting;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
 import io.cairn.graph.unit.Size;
@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * A mounted file system that has run out of space. A server then still accepts connections, and so
  * passes its health check.
  */
-record FileSystemSpace(Layer.FileSystem layer, NodeName node) {
+record FileSystemSpace(FileSystem layer, NodeName node) {
   /** Two of PostgreSQL's WAL segments. */
   private static final long FULL_BYTES = 32L << 20;
 

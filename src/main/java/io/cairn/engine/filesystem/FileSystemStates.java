@@ -9,7 +9,7 @@ import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.fact.Mounts;
 import io.cairn.engine.snapshot.SnapshotTimers;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
 import java.util.ArrayList;
@@ -21,10 +21,10 @@ final class FileSystemStates {
   /** The inode usage, in percent, at which a file system is reported as nearly full. */
   private static final int CROWDED = 95;
 
-  private final Layer.FileSystem layer;
+  private final FileSystem layer;
   private final Context context;
 
-  FileSystemStates(Layer.FileSystem layer, Context context) {
+  FileSystemStates(FileSystem layer, Context context) {
     this.layer = layer;
     this.context = context;
   }

@@ -9,7 +9,9 @@ import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
+import io.cairn.graph.ThinVolume;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -46,10 +48,9 @@ record FstrimTimer(NodeName node, Cluster cluster) {
           """);
 
   /** The file systems with a thin volume anywhere below them. */
-  private List<Layer.FileSystem> fileSystems() {
+  private List<FileSystem> fileSystems() {
     return FileSystemProbes.on(cluster, node).stream()
-        .filter(
-            layer -> cluster.downFrom(layer).stream().anyMatch(Layer.ThinVolume.class::isInstance))
+        .filter(layer -> cluster.downFrom(layer).stream().anyMatch(ThinVolume.class::isInstance))
         // with these options the kernel discards at once, or cannot discard
         .filter(layer -> !layer.options().contains("discard") && !layer.options().contains("ro"))
         .toList();
@@ -59,7 +60,7 @@ record FstrimTimer(NodeName node, Cluster cluster) {
    * A failing trim does not stop the others. An unmount first stops the service, which would keep
    * the file system busy. systemd expands % and $ in commands (systemd.service(5)).
    */
-  private static ManagedFile service(List<Layer.FileSystem> layers) {
+  private static ManagedFile service(List<FileSystem> layers) {
     String mounts =
         layers.stream().map(layer -> Units.mount(layer.mount())).collect(Collectors.joining(" "));
     StringBuilder text =
@@ -77,7 +78,7 @@ record FstrimTimer(NodeName node, Cluster cluster) {
             TimeoutStartSec=infinity
             """
                 .formatted(mounts));
-    for (Layer.FileSystem layer : layers) {
+    for (FileSystem layer : layers) {
       text.append(
               "ExecStart=-/bin/sh -c '! mountpoint -q \"$$0\" || exec fstrim --verbose"
                   + " --quiet-unsupported \"$$0\"' ")
@@ -98,7 +99,7 @@ record FstrimTimer(NodeName node, Cluster cluster) {
    * Installs the timer if needed. The service file comes last, so its presence means completion.
    */
   Optional<Step> step(NodeFacts facts) {
-    List<Layer.FileSystem> layers = fileSystems();
+    List<FileSystem> layers = fileSystems();
     ManagedFile service = service(layers);
     if (layers.isEmpty() || (WHEN.isIn(facts) && service.isIn(facts))) {
       return Optional.empty();
@@ -119,8 +120,8 @@ record FstrimTimer(NodeName node, Cluster cluster) {
   }
 
   /** Removes the timer with the lowest of these file systems, when all are removed. */
-  List<Command> end(Layer.FileSystem layer, NodeFacts facts, Predicate<Layer> goes) {
-    List<Layer.FileSystem> layers = fileSystems();
+  List<Command> end(FileSystem layer, NodeFacts facts, Predicate<Layer> goes) {
+    List<FileSystem> layers = fileSystems();
     List<String> paths =
         List.of(Units.path(SERVICE), Units.path(TIMER)).stream()
             .filter(path -> facts.file(path).found().isPresent())

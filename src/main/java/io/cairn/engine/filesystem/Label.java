@@ -1,6 +1,6 @@
 package io.cairn.engine.filesystem;
 
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.storage.FileSystemFormat;
 import java.util.Locale;
 
@@ -28,7 +28,7 @@ final class Label {
    * A name that is too long keeps its start and gets a hash of the whole name, so that long names
    * with the same start differ.
    */
-  static String of(Layer.FileSystem layer) {
+  static String of(FileSystem layer) {
     return of(layer.name().text(), layer.format());
   }
 

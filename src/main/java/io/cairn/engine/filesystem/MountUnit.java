@@ -3,8 +3,8 @@ package io.cairn.engine.filesystem;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.GlusterVolume;
-import io.cairn.graph.Layer;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
@@ -67,7 +67,7 @@ final class MountUnit {
    * unit file.
    */
   static ManagedFile file(
-      Layer.FileSystem layer, DevicePath device, NodeName node, Cluster cluster, Use use) {
+      FileSystem layer, DevicePath device, NodeName node, Cluster cluster, Use use) {
     boolean startsAtBoot = Units.startsAtBoot(layer, cluster);
     StringBuilder text = new StringBuilder("[Unit]\n");
     text.append("Description=File system ").append(layer.name()).append(" (Cairn)\n");

@@ -8,7 +8,7 @@ import io.cairn.engine.fact.BlockDevices.Device;
 import io.cairn.engine.fact.Mounts;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Below;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Mobility;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
@@ -23,7 +23,7 @@ import java.util.Optional;
  * not foreign, so no finding may suggest wiping it.
  */
 record RedeclaredFileSystem(
-    Layer.FileSystem layer, NodeName node, Context context, FileSystemFacts facts) {
+    FileSystem layer, NodeName node, Context context, FileSystemFacts facts) {
 
   /** The findings; empty if the file system is as declared, or the device holds something else. */
   List<Finding> findings() {

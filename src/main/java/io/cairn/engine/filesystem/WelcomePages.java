@@ -1,6 +1,6 @@
 package io.cairn.engine.filesystem;
 
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 
 /**
  * The pages that the postinst scripts of Debian's nginx-common and apache2 copy into /var/www/html.
@@ -8,7 +8,7 @@ import io.cairn.graph.Layer;
 final class WelcomePages {
   private WelcomePages() {}
 
-  static boolean mayBeIn(Layer.FileSystem layer) {
+  static boolean mayBeIn(FileSystem layer) {
     return layer.mount().matches("/var/www(?:/html)?");
   }
 
@@ -26,7 +26,7 @@ final class WelcomePages {
    * A line of shell that deletes such copies from the unmounted directory; empty for other mount
    * points.
    */
-  static String deletion(Layer.FileSystem layer) {
+  static String deletion(FileSystem layer) {
     return mayBeIn(layer)
         ? "path=%s; if ! mountpoint --quiet -- \"$path\" && %s; then find \"$path\" -xdev -mindepth 1 -delete; fi\n"
             .formatted(layer.mount(), ONLY)

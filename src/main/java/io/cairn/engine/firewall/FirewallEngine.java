@@ -17,6 +17,8 @@ import io.cairn.graph.ComposeProject;
 import io.cairn.graph.Firewall;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Readiness;
+import io.cairn.graph.Service;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.node.Node;
 import java.util.List;
@@ -95,10 +97,10 @@ public final class FirewallEngine implements Engine {
   }
 
   private static Stream<Finding> check(Firewall firewall, Cluster cluster) {
-    List<Layer.Service> services =
+    List<Service> services =
         cluster.layers().values().stream()
-            .filter(Layer.Service.class::isInstance)
-            .map(Layer.Service.class::cast)
+            .filter(Service.class::isInstance)
+            .map(Service.class::cast)
             .toList();
     return Stream.of(
             cluster.nodes().values().stream()
@@ -121,17 +123,17 @@ public final class FirewallEngine implements Engine {
           .filter(port -> !port.isUdp() && port.first() == port.last())
           .map(ComposeProject.Published::first);
     }
-    return layer instanceof Layer.Service service ? service.port().stream() : Stream.empty();
+    return layer instanceof Service service ? service.port().stream() : Stream.empty();
   }
 
   /** A floating IP shows that the service has clients on other machines. */
-  private static boolean hasUnknownPort(Layer.Service service, Cluster cluster) {
+  private static boolean hasUnknownPort(Service service, Cluster cluster) {
     return service.ready().flatMap(Readiness::endpoint).isEmpty()
         && Stream.concat(cluster.lowerLayers(service).stream(), cluster.above(service).stream())
-            .anyMatch(Layer.Address.class::isInstance);
+            .anyMatch(Vip.class::isInstance);
   }
 
-  private static Finding staysClosed(Layer.Service service) {
+  private static Finding staysClosed(Service service) {
     return Finding.warning(Code.FW_SERVICE_CLOSED)
         .at(Location.of(service.name()))
         .saw("no port in its 'ready', and none in 'firewall'", "the port that its clients use")

@@ -5,9 +5,9 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.HostNames;
-import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.shell.Shell;
@@ -27,10 +27,10 @@ record Bricks(GlusterVolume volume, Cluster cluster) {
     return cluster.nodesOf(volume);
   }
 
-  Layer.FileSystem fileSystem() {
+  FileSystem fileSystem() {
     return cluster.lowerLayers(volume).stream()
-        .filter(Layer.FileSystem.class::isInstance)
-        .map(Layer.FileSystem.class::cast)
+        .filter(FileSystem.class::isInstance)
+        .map(FileSystem.class::cast)
         .findFirst()
         .orElseThrow();
   }

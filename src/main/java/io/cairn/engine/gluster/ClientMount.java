@@ -18,6 +18,7 @@ import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.GlusterMount;
 import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
@@ -30,10 +31,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The client mount of a volume. */
-record ClientMount(Layer.GlusterMount layer, Context context) {
+record ClientMount(GlusterMount layer, Context context) {
   private static final String TYPE = "fuse.glusterfs";
 
-  static List<Probe> probes(Layer.GlusterMount layer) {
+  static List<Probe> probes(GlusterMount layer) {
     String unit = unit(layer);
     return List.of(
         Probe.file(Units.path(unit)),
@@ -49,7 +50,7 @@ record ClientMount(Layer.GlusterMount layer, Context context) {
    * client without its bricks gives the same error, and may block, so the process is looked for
    * first; the mount point is one of its arguments (mount.glusterfs).
    */
-  private static String deadClient(Layer.GlusterMount layer) {
+  private static String deadClient(GlusterMount layer) {
     return """
         is_dead() {
           for process in /proc/[0-9]*; do
@@ -67,11 +68,11 @@ record ClientMount(Layer.GlusterMount layer, Context context) {
         .anyMatch("dead"::equals);
   }
 
-  private static String name(Layer.GlusterMount layer) {
+  private static String name(GlusterMount layer) {
     return "gluster:mount:" + layer.name();
   }
 
-  private static String unit(Layer.GlusterMount layer) {
+  private static String unit(GlusterMount layer) {
     return Units.own("gluster", layer.name());
   }
 
@@ -127,7 +128,7 @@ record ClientMount(Layer.GlusterMount layer, Context context) {
             .text());
   }
 
-  private static Optional<Mounts.Mount> mounted(Layer.GlusterMount layer, NodeFacts facts) {
+  private static Optional<Mounts.Mount> mounted(GlusterMount layer, NodeFacts facts) {
     return facts.mounts().at(layer.mount()).filter(mount -> mount.type().equals(TYPE));
   }
 

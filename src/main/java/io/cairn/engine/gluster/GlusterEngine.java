@@ -10,6 +10,8 @@ import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
+import io.cairn.graph.GlusterLayer;
+import io.cairn.graph.GlusterMount;
 import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.PortPurpose;
@@ -29,15 +31,15 @@ public final class GlusterEngine implements LayerEngine {
 
   @Override
   public boolean owns(Layer layer) {
-    return layer instanceof Layer.Gluster;
+    return layer instanceof GlusterLayer;
   }
 
   @Override
   public Requirements requirements(Layer layer, Cluster cluster) {
-    return switch ((Layer.Gluster) layer) {
+    return switch ((GlusterLayer) layer) {
       case GlusterVolume volume ->
           new Requirements(packages("glusterfs-server", volume), List.of());
-      case Layer.GlusterMount mount ->
+      case GlusterMount mount ->
           new Requirements(
               packages("glusterfs-client", ClientMount.volume(mount, cluster)), List.of("fuse"));
     };
@@ -49,7 +51,7 @@ public final class GlusterEngine implements LayerEngine {
 
   @Override
   public LayerGuide guide(Layer layer, Cluster cluster) {
-    return new GlusterGuide((Layer.Gluster) layer);
+    return new GlusterGuide((GlusterLayer) layer);
   }
 
   @Override
@@ -58,7 +60,7 @@ public final class GlusterEngine implements LayerEngine {
     for (Layer layer : cluster.bottomUpOn(node)) {
       if (layer instanceof GlusterVolume volume) {
         probes.add(VolumeFacts.probe(volume, node, cluster));
-      } else if (layer instanceof Layer.GlusterMount mount) {
+      } else if (layer instanceof GlusterMount mount) {
         probes.addAll(ClientMount.probes(mount));
       }
     }
@@ -78,7 +80,7 @@ public final class GlusterEngine implements LayerEngine {
                         switch (layer) {
                           case GlusterVolume volume ->
                               new VolumePlanner(volume, context).steps().stream();
-                          case Layer.GlusterMount mount ->
+                          case GlusterMount mount ->
                               new ClientMount(mount, context).steps().stream();
                         }))
         .toList();
@@ -89,12 +91,12 @@ public final class GlusterEngine implements LayerEngine {
     if (!context.mayDestroy(layer)) {
       return List.of();
     }
-    if (!(layer instanceof Layer.Gluster own)) {
+    if (!(layer instanceof GlusterLayer own)) {
       throw new IllegalArgumentException("This is a bug in Cairn: not of Gluster: " + layer);
     }
     return switch (own) {
       case GlusterVolume volume -> new VolumePlanner(volume, context).forget();
-      case Layer.GlusterMount mount -> new ClientMount(mount, context).forget();
+      case GlusterMount mount -> new ClientMount(mount, context).forget();
     };
   }
 
@@ -135,8 +137,7 @@ public final class GlusterEngine implements LayerEngine {
             layer ->
                 switch (layer) {
                   case GlusterVolume volume -> new VolumeStates(volume, context).all().stream();
-                  case Layer.GlusterMount mount ->
-                      new ClientMount(mount, context).states().stream();
+                  case GlusterMount mount -> new ClientMount(mount, context).states().stream();
                 })
         .toList();
   }
@@ -161,9 +162,9 @@ public final class GlusterEngine implements LayerEngine {
         .map(GlusterVolume.class::cast);
   }
 
-  private static Stream<Layer.Gluster> ownLayers(Cluster cluster) {
+  private static Stream<GlusterLayer> ownLayers(Cluster cluster) {
     return cluster.bottomUp().stream()
-        .filter(Layer.Gluster.class::isInstance)
-        .map(Layer.Gluster.class::cast);
+        .filter(GlusterLayer.class::isInstance)
+        .map(GlusterLayer.class::cast);
   }
 }

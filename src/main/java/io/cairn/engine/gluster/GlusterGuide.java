@@ -2,14 +2,15 @@ package io.cairn.engine.gluster;
 
 import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerSizes;
+import io.cairn.graph.GlusterLayer;
+import io.cairn.graph.GlusterMount;
 import io.cairn.graph.GlusterVolume;
-import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.shell.Shell;
 import java.util.List;
 import java.util.Optional;
 
-record GlusterGuide(Layer.Gluster layer) implements LayerGuide {
+record GlusterGuide(GlusterLayer layer) implements LayerGuide {
   @Override
   public List<String> size(LayerSizes measure) {
     return List.of("The total size of the bricks, divided by the number of replicas.");
@@ -23,7 +24,7 @@ record GlusterGuide(Layer.Gluster layer) implements LayerGuide {
               volume.replica() == 1
                   ? "While a brick is down, its files are unavailable."
                   : "While a brick is down, its replicas serve the files. The brick is healed when it returns.";
-          case Layer.GlusterMount _ ->
+          case GlusterMount _ ->
               "If the server that a client mounted from fails, the client continues with the others.";
         });
   }
@@ -37,7 +38,7 @@ record GlusterGuide(Layer.Gluster layer) implements LayerGuide {
               new Use(
                   "gluster volume heal " + volume.volume() + " info",
                   "shows the files that need healing"));
-      case Layer.GlusterMount mount ->
+      case GlusterMount mount ->
           List.of(
               new Use(
                   "findmnt " + Shell.join(List.of(mount.mount())), "shows what is mounted there"));

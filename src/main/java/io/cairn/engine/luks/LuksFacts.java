@@ -4,7 +4,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.fact.Probe;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Luks;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;
@@ -37,7 +37,7 @@ record LuksFacts(Map<String, String> values) {
   static Probe probe(Luks layer, NodeName node, Cluster cluster) {
     String device =
         cluster.below(layer, node) instanceof Below.OnLayer(var lower)
-                && cluster.layer(lower) instanceof Layer.Drbd
+                && cluster.layer(lower) instanceof Drbd
             ? "$(drbdadm sh-dev " + lower + " 2> /dev/null || true)"
             : Probe.wordBelow(layer, node, cluster);
     return new Probe(

@@ -10,7 +10,7 @@ import io.cairn.engine.LayerState;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
-import io.cairn.graph.Layer;
+import io.cairn.graph.ExistingLayer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.ExistingDevice;
@@ -30,8 +30,7 @@ public final class ExistingVolumes extends ExistingEngine {
   }
 
   @Override
-  protected LayerState state(
-      Layer.Existing layer, NodeName node, NodeFacts facts, Context context) {
+  protected LayerState state(ExistingLayer layer, NodeName node, NodeFacts facts, Context context) {
     LayerName group = new LayerName(context.cluster().below(layer, node).text());
     return facts
         .blocks()
@@ -72,7 +71,7 @@ public final class ExistingVolumes extends ExistingEngine {
                 + group);
   }
 
-  private static Finding unavailable(Layer.Existing layer, LayerName group, NodeName node) {
+  private static Finding unavailable(ExistingLayer layer, LayerName group, NodeName node) {
     return Finding.error(Code.LVM_EXISTING_LV_UNAVAILABLE)
         .at(Location.on(node, group, layer.name()))
         .saw("no such device", "an active logical volume")

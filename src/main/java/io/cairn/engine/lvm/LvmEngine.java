@@ -34,8 +34,14 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cache;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.InVolumeGroup;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
+import io.cairn.graph.LvmLayer;
 import io.cairn.graph.Mobility;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.ThinVolume;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Extents;
@@ -56,19 +62,19 @@ public final class LvmEngine implements Activatable, BlockProvider, BlockConsume
 
   @Override
   public boolean owns(Layer layer) {
-    return layer instanceof Layer.Lvm;
+    return layer instanceof LvmLayer;
   }
 
   @Override
   public Requirements requirements(Layer layer, Cluster cluster) {
-    return switch ((Layer.Lvm) layer) {
-      case Layer.VolumeGroup _ -> new Requirements(List.of("lvm2"), List.of("dm_mod"));
-      case Layer.LogicalVolume volume ->
+    return switch ((LvmLayer) layer) {
+      case VolumeGroup _ -> new Requirements(List.of("lvm2"), List.of("dm_mod"));
+      case LogicalVolume volume ->
           new Requirements(
               List.of("lvm2"),
               volume.cache().map(Cache::kind).map(LvmEngine::module).stream().toList());
       // these tools check and repair the pool's metadata (lvmthin(7))
-      case Layer.ThinPool _, Layer.ThinVolume _ ->
+      case ThinPool _, ThinVolume _ ->
           new Requirements(List.of("lvm2", "thin-provisioning-tools"), List.of("dm_thin_pool"));
     };
   }
@@ -82,9 +88,9 @@ public final class LvmEngine implements Activatable, BlockProvider, BlockConsume
 
   @Override
   public LayerGuide guide(Layer layer, Cluster cluster) {
-    return switch ((Layer.Lvm) layer) {
-      case Layer.VolumeGroup group -> new VgGuide(group, cluster);
-      case Layer.InGroup part -> new VolumeGuide(part, cluster);
+    return switch ((LvmLayer) layer) {
+      case VolumeGroup group -> new VgGuide(group, cluster);
+      case InVolumeGroup part -> new VolumeGuide(part, cluster);
     };
   }
 
@@ -121,13 +127,13 @@ public final class LvmEngine implements Activatable, BlockProvider, BlockConsume
 
   private static List<Step> plan(NodeName node, Context context) {
     List<Step> steps = new ArrayList<>();
-    List<Layer.VolumeGroup> groups = VgLayers.on(context.cluster(), node);
+    List<VolumeGroup> groups = VgLayers.on(context.cluster(), node);
     Optional<LvmFacts> facts = context.facts(node).map(LvmFacts::of);
     if (groups.isEmpty() || facts.filter(f -> f.unknown().isEmpty()).isEmpty()) {
       return steps;
     }
     steps.addAll(filter(node, context, facts.get()).steps());
-    for (Layer.VolumeGroup group : groups) {
+    for (VolumeGroup group : groups) {
       VgLayers layers = new VgLayers(group, context.cluster()).at(node);
       VgPlanner planner = new VgPlanner(layers, node, context, facts.get());
       steps.addAll(planner.nodeSteps());
@@ -167,7 +173,7 @@ public final class LvmEngine implements Activatable, BlockProvider, BlockConsume
   public Optional<Size> unallocated(Layer layer, NodeName node, Context context) {
     return context
         .facts(node)
-        .filter(_ -> layer instanceof Layer.VolumeGroup)
+        .filter(_ -> layer instanceof VolumeGroup)
         .map(LvmFacts::of)
         .flatMap(
             facts ->
@@ -207,7 +213,7 @@ public final class LvmEngine implements Activatable, BlockProvider, BlockConsume
   }
 
   private static Optional<VgLayerInsertion> lifting(Layer layer, NodeName node, Context context) {
-    return layer instanceof Layer.VolumeGroup group
+    return layer instanceof VolumeGroup group
         ? context
             .facts(node)
             .map(LvmFacts::of)
@@ -231,7 +237,7 @@ public final class LvmEngine implements Activatable, BlockProvider, BlockConsume
    */
   @Override
   public Optional<Guard> readsAsZeros(Layer layer, NodeName node, Context context) {
-    return layer instanceof Layer.ThinVolume
+    return layer instanceof ThinVolume
         ? device(layer, node, context).map(LvmGuards::isUnmapped)
         : Optional.empty();
   }
@@ -242,10 +248,10 @@ public final class LvmEngine implements Activatable, BlockProvider, BlockConsume
   }
 
   private static Optional<Size> expected(Layer layer, NodeName node, Context context) {
-    if (layer instanceof Layer.ThinVolume thin) {
+    if (layer instanceof ThinVolume thin) {
       return Optional.of(Extents.holding(thin.size()).size());
     }
-    return layer instanceof Layer.LogicalVolume
+    return layer instanceof LogicalVolume
         ? context
             .facts(node)
             .map(LvmFacts::of)
@@ -273,7 +279,7 @@ public final class LvmEngine implements Activatable, BlockProvider, BlockConsume
 
   /** Volumes are activated with their group; a group that is not replicated never moves. */
   private static boolean moves(Layer layer, Context context) {
-    return layer instanceof Layer.VolumeGroup
+    return layer instanceof VolumeGroup
         && !(context.cluster().mobility(layer) instanceof Mobility.Fixed);
   }
 
@@ -294,7 +300,7 @@ public final class LvmEngine implements Activatable, BlockProvider, BlockConsume
   }
 
   /** Assesses the loss of a physical volume of the volume group on the node. */
-  public Loss loss(Layer.VolumeGroup group, NodeName node, Context context) {
+  public Loss loss(VolumeGroup group, NodeName node, Context context) {
     Optional<LvmFacts> facts = context.facts(node).map(LvmFacts::of);
     if (facts.isEmpty() || facts.get().unknown().isPresent()) {
       return new Loss.Final("LVM on " + node + " does not report its state");
@@ -332,7 +338,7 @@ public final class LvmEngine implements Activatable, BlockProvider, BlockConsume
 
   private static List<Finding> check(NodeName node, Context context) {
     List<Finding> findings = new ArrayList<>();
-    List<Layer.VolumeGroup> groups = VgLayers.on(context.cluster(), node);
+    List<VolumeGroup> groups = VgLayers.on(context.cluster(), node);
     Optional<LvmFacts> facts = context.facts(node).map(LvmFacts::of);
     if (groups.isEmpty() || facts.isEmpty()) {
       return findings;
@@ -343,7 +349,7 @@ public final class LvmEngine implements Activatable, BlockProvider, BlockConsume
         .filter(seen -> seen.unknown().isEmpty())
         .flatMap(seen -> filter(node, context, seen).lackOfSpace())
         .ifPresent(findings::add);
-    for (Layer.VolumeGroup group : groups) {
+    for (VolumeGroup group : groups) {
       VgLayers layers = new VgLayers(group, context.cluster()).at(node);
       findings.addAll(new VgRules(layers, node, context, facts.get()).findings());
       ThinSchedule.of(layers)

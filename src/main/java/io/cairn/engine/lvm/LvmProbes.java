@@ -10,7 +10,10 @@ import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.engine.step.BlankDevice;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -62,7 +65,7 @@ final class LvmProbes {
   }
 
   static List<Probe> of(Cluster cluster, NodeName node) {
-    List<Layer.VolumeGroup> groups = VgLayers.on(cluster, node);
+    List<VolumeGroup> groups = VgLayers.on(cluster, node);
     if (groups.isEmpty()) {
       return List.of();
     }
@@ -70,7 +73,7 @@ final class LvmProbes {
     probes.add(node(units(groups, cluster), segments(groups, cluster)));
     probes.add(Probe.file(LvmPaths.LOCAL));
     GuestDisks.files(node, cluster).forEach(file -> probes.add(file.probe()));
-    for (Layer.VolumeGroup group : groups) {
+    for (VolumeGroup group : groups) {
       probes.add(LvmPaths.started(group.name()).probe());
       probes.add(new PoolCreationMarker(group.name()).probe());
       cluster.allBelow(group, node).stream()
@@ -89,7 +92,7 @@ final class LvmProbes {
       if (group.isExisting()) {
         probes.add(Probe.file(LvmPaths.EXISTING_SCRIPT));
       }
-      for (Layer.ThinPool pool : new VgLayers(group, cluster).pools()) {
+      for (ThinPool pool : new VgLayers(group, cluster).pools()) {
         probes.add(Probe.file(LvmPaths.profile(pool.name())));
         pool.was().ifPresent(was -> probes.add(Probe.file(LvmPaths.profile(was))));
       }
@@ -121,11 +124,11 @@ final class LvmProbes {
    * Lists the used extents of groups whose end may have to be free: those below a stacked resource
    * that is not inserted yet, while the lower resource is primary.
    */
-  private static String segments(List<Layer.VolumeGroup> groups, Cluster cluster) {
+  private static String segments(List<VolumeGroup> groups, Cluster cluster) {
     StringBuilder script = new StringBuilder();
-    for (Layer.VolumeGroup group : groups) {
+    for (VolumeGroup group : groups) {
       for (Layer lower : cluster.lowerLayers(group)) {
-        if (lower instanceof Layer.Drbd drbd && drbd.pair().isPresent()) {
+        if (lower instanceof Drbd drbd && drbd.pair().isPresent()) {
           script.append(
               """
 
@@ -140,7 +143,7 @@ final class LvmProbes {
     return script.toString();
   }
 
-  private static List<String> units(List<Layer.VolumeGroup> groups, Cluster cluster) {
+  private static List<String> units(List<VolumeGroup> groups, Cluster cluster) {
     return Stream.concat(
             Stream.of("dm-event.socket"),
             groups.stream().flatMap(group -> Units.active(group, cluster).stream()))

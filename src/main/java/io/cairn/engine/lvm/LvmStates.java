@@ -15,7 +15,11 @@ import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.Vg;
 import io.cairn.engine.lvm.state.VgLayers;
+import io.cairn.graph.InVolumeGroup;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.ThinVolume;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
 import java.util.ArrayList;
@@ -33,7 +37,7 @@ record LvmStates(VgLayers layers, Context context) {
           facts
               .map(f -> group(node, f))
               .orElseGet(() -> unknown(layers.group(), node, "the node does not answer")));
-      for (Layer.InGroup layer : layers.all()) {
+      for (InVolumeGroup layer : layers.all()) {
         states.add(
             facts
                 .map(f -> volume(layer, node, f))
@@ -129,13 +133,13 @@ record LvmStates(VgLayers layers, Context context) {
     return wrong.isEmpty() || otherwise != Health.OK ? otherwise : Health.DEGRADED;
   }
 
-  private LayerState volume(Layer.InGroup layer, NodeName node, LvmFacts facts) {
+  private LayerState volume(InVolumeGroup layer, NodeName node, LvmFacts facts) {
     return silent(layer, node, facts)
         .orElseGet(
             () -> {
               List<Finding> wrong =
                   new ArrayList<>(new LvRules(layer, layers, node, context, facts).findings());
-              if (layer instanceof Layer.ThinVolume thin) {
+              if (layer instanceof ThinVolume thin) {
                 wrong.addAll(
                     new ThinSchedule(thin, context.cluster()).findings(node, context, facts));
               }
@@ -162,12 +166,12 @@ record LvmStates(VgLayers layers, Context context) {
     List<String> detail = new ArrayList<>();
     detail.add(volume.size().toString());
     volume.cache().map(cache -> cacheWords(volume, cache)).ifPresent(detail::add);
-    if (layer instanceof Layer.ThinPool pool) {
+    if (layer instanceof ThinPool pool) {
       detail.add("metadata " + PoolRules.percent(volume.fill().metadata()));
       detail.add(growth(pool, volume, facts));
       overcommitted(pool, volume).ifPresent(detail::add);
     }
-    if (layer instanceof Layer.ThinVolume thin) {
+    if (layer instanceof ThinVolume thin) {
       new ThinSchedule(thin, context.cluster())
           .inWords(node, context, facts)
           .ifPresent(detail::add);
@@ -182,12 +186,12 @@ record LvmStates(VgLayers layers, Context context) {
         wrong);
   }
 
-  private Optional<String> overcommitted(Layer.ThinPool pool, Lv volume) {
+  private Optional<String> overcommitted(ThinPool pool, Lv volume) {
     var sum = new Overcommitment(layers.thinVolumes(pool), volume.size());
     return sum.isThere() ? Optional.of(sum.percent() + " % provisioned") : Optional.empty();
   }
 
-  private String growth(Layer.ThinPool pool, Lv volume, LvmFacts facts) {
+  private String growth(ThinPool pool, Lv volume, LvmFacts facts) {
     if (!pool.autoExtend().isOn()) {
       return "autoextend off";
     }
@@ -221,7 +225,7 @@ record LvmStates(VgLayers layers, Context context) {
 
   /** The usage of a pool, or the mapped part of a thin volume. */
   private Optional<LayerState.Fill> fill(Layer layer, Lv volume, LvmFacts facts) {
-    return layer instanceof Layer.LogicalVolume
+    return layer instanceof LogicalVolume
         ? Optional.empty()
         : volume
             .fill()
@@ -231,7 +235,7 @@ record LvmStates(VgLayers layers, Context context) {
                     new LayerState.Fill(
                         new Size((long) (volume.size().bytes() * (percent / 100))),
                         volume.size(),
-                        layer instanceof Layer.ThinPool pool
+                        layer instanceof ThinPool pool
                             ? PoolUsageLog.pace(pool, layers, volume, facts)
                             : Optional.empty()));
   }

@@ -10,8 +10,11 @@ import io.cairn.engine.lvm.state.Pv;
 import io.cairn.engine.lvm.state.Vg;
 import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.graph.Below;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.Neighbors;
+import io.cairn.graph.Raid;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Extents;
@@ -32,7 +35,7 @@ record SnapshotPlacement(
    */
   List<DevicePath> on(Extents needed) {
     List<DevicePath> own =
-        volume instanceof Layer.LogicalVolume logical
+        volume instanceof LogicalVolume logical
             ? ExtentAllocation.place(logical.on(), node, context)
             : List.of();
     return own.isEmpty() || free(own).compareTo(needed) >= 0
@@ -49,7 +52,7 @@ record SnapshotPlacement(
   private boolean isRedundant(Below.Backing backing) {
     return Neighbors.in(context.cluster())
         .provider(backing, node)
-        .filter(layer -> layer instanceof Layer.Raid || layer instanceof Layer.Drbd)
+        .filter(layer -> layer instanceof Raid || layer instanceof Drbd)
         .isPresent();
   }
 

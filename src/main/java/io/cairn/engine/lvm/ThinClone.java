@@ -12,7 +12,7 @@ import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.ThinVolume;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -29,7 +29,7 @@ import java.util.Optional;
  * <p>An unfinished clone has the snapshot tag but lacks a snapshot's time tag. That identifies an
  * interrupted clone, which is then recreated.
  */
-public record ThinClone(Layer.ThinVolume volume, NodeName node, Context context) {
+public record ThinClone(ThinVolume volume, NodeName node, Context context) {
   private VgLayers layers() {
     return VgLayers.of(volume, context.cluster());
   }

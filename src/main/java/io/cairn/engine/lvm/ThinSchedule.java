@@ -17,7 +17,10 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.ThinVolume;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.SnapshotSchedule.Period;
 import io.cairn.shell.Script;
@@ -39,7 +42,7 @@ import java.util.stream.Stream;
  * <p>Below a DRBD resource, each node of the pair snapshots its own replica, as a power loss would
  * leave it. The nodes do not do that at the same moment, so the names contain the node.
  */
-record ThinSchedule(Layer.ThinVolume volume, Cluster cluster) {
+record ThinSchedule(ThinVolume volume, Cluster cluster) {
   static final String SCRIPT = "/usr/local/lib/cairn/thin-snapshots.sh";
 
   /** One schedule for each thin volume of the volume group, even if none is declared. */
@@ -55,7 +58,7 @@ record ThinSchedule(Layer.ThinVolume volume, Cluster cluster) {
 
   private SnapshotUnits units() {
     VgLayers layers = VgLayers.of(volume, cluster);
-    Layer.ThinPool pool = (Layer.ThinPool) cluster.lowerLayers(volume).getFirst();
+    ThinPool pool = (ThinPool) cluster.lowerLayers(volume).getFirst();
     List<String> arguments =
         new ArrayList<>(
             List.of(
@@ -76,7 +79,7 @@ record ThinSchedule(Layer.ThinVolume volume, Cluster cluster) {
   private List<Layer> resources() {
     List<Layer> over = cluster.upFrom(volume);
     return cluster.bottomUp().stream()
-        .filter(layer -> layer instanceof Layer.Drbd && over.contains(layer))
+        .filter(layer -> layer instanceof Drbd && over.contains(layer))
         .toList();
   }
 

@@ -5,15 +5,15 @@ import io.cairn.engine.LayerSizes;
 import io.cairn.engine.Resizing;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
 import io.cairn.graph.VgLayout;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.unit.Extents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-record VgGuide(Layer.VolumeGroup layer, Cluster cluster) implements LayerGuide {
+record VgGuide(VolumeGroup layer, Cluster cluster) implements LayerGuide {
   @Override
   public List<String> size(LayerSizes measure) {
     List<String> sentences = new ArrayList<>();

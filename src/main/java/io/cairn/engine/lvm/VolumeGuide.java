@@ -7,7 +7,10 @@ import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cache;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.InVolumeGroup;
+import io.cairn.graph.LogicalVolume;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.ThinVolume;
 import io.cairn.graph.VgLayout;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.storage.PoolMetadata;
@@ -20,13 +23,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The explanation of a volume, thin pool or thin volume. */
-record VolumeGuide(Layer.InGroup layer, Cluster cluster) implements LayerGuide {
+record VolumeGuide(InVolumeGroup layer, Cluster cluster) implements LayerGuide {
   @Override
   public List<String> size(LayerSizes measure) {
     return switch (layer) {
-      case Layer.LogicalVolume volume -> volume(volume, measure);
-      case Layer.ThinPool pool -> pool(pool, measure);
-      case Layer.ThinVolume volume ->
+      case LogicalVolume volume -> volume(volume, measure);
+      case ThinPool pool -> pool(pool, measure);
+      case ThinVolume volume ->
           List.of(
               "The virtual size is "
                   + LayerSizes.inExtents(volume.size())
@@ -58,7 +61,7 @@ record VolumeGuide(Layer.InGroup layer, Cluster cluster) implements LayerGuide {
     };
   }
 
-  private List<String> volume(Layer.LogicalVolume volume, LayerSizes measure) {
+  private List<String> volume(LogicalVolume volume, LayerSizes measure) {
     List<String> sentences = new ArrayList<>(List.of(size(volume.size(), measure)));
     volume.cache().ifPresent(cache -> sentences.addAll(cache(cache, measure)));
     return sentences;
@@ -89,7 +92,7 @@ record VolumeGuide(Layer.InGroup layer, Cluster cluster) implements LayerGuide {
     return sentences;
   }
 
-  private List<String> pool(Layer.ThinPool pool, LayerSizes measure) {
+  private List<String> pool(ThinPool pool, LayerSizes measure) {
     List<String> sentences = new ArrayList<>(List.of(size(pool.size(), measure)));
     Optional<VgLayout.Part> part = measure.sizes().part(pool);
     sentences.add(
@@ -123,8 +126,8 @@ record VolumeGuide(Layer.InGroup layer, Cluster cluster) implements LayerGuide {
   }
 
   /** The virtual size of the pool's volumes, compared with the pool's size. */
-  private List<String> promised(Layer.ThinPool pool, LayerSizes measure) {
-    List<Layer.ThinVolume> volumes =
+  private List<String> promised(ThinPool pool, LayerSizes measure) {
+    List<ThinVolume> volumes =
         VgLayers.of(pool, cluster).thinVolumes(pool).stream()
             .filter(volume -> cluster.nodesOf(volume).contains(measure.node()))
             .toList();
@@ -154,8 +157,8 @@ record VolumeGuide(Layer.InGroup layer, Cluster cluster) implements LayerGuide {
   @Override
   public List<String> failure() {
     return switch (layer) {
-      case Layer.LogicalVolume volume -> volume.cache().map(VolumeGuide::failed).stream().toList();
-      case Layer.ThinPool pool ->
+      case LogicalVolume volume -> volume.cache().map(VolumeGuide::failed).stream().toList();
+      case ThinPool pool ->
           List.of(
               "When the pool is full, writes to all its volumes fail"
                   + (pool.autoExtend().isOn()
@@ -164,7 +167,7 @@ record VolumeGuide(Layer.InGroup layer, Cluster cluster) implements LayerGuide {
                       : ". The pool is not extended automatically: monitor it with `cairn status`."),
               "If the pool's metadata is damaged, none of its volumes can be used until the"
                   + " metadata is repaired into the spare (lvconvert --repair).");
-      case Layer.ThinVolume _ ->
+      case ThinVolume _ ->
           List.of(
               "When the thin pool is full, writes to the volume fail, however much free space"
                   + " the volume shows.");
@@ -200,7 +203,7 @@ record VolumeGuide(Layer.InGroup layer, Cluster cluster) implements LayerGuide {
 
   @Override
   public Resizing shrinking() {
-    return layer instanceof Layer.ThinPool
+    return layer instanceof ThinPool
         ? new Resizing.Never(
             "is a thin pool, which LVM cannot shrink. Name one of its thin volumes instead.")
         : new Resizing.Itself();

@@ -21,6 +21,8 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Manual;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.ThinVolume;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.name.ReservedVolumeName;
@@ -94,7 +96,7 @@ public record VolumeSnapshots(Layer volume, NodeName node, Context context) {
   }
 
   private boolean isThin() {
-    return volume instanceof Layer.ThinVolume;
+    return volume instanceof ThinVolume;
   }
 
   private String type() {
@@ -147,14 +149,14 @@ public record VolumeSnapshots(Layer volume, NodeName node, Context context) {
   }
 
   /** The highest pool usage, in percent, at which a snapshot is taken. */
-  static int fullest(Layer.ThinPool pool) {
+  static int fullest(ThinPool pool) {
     return pool.autoExtend().isOn() ? pool.autoExtend().at().value() : 95;
   }
 
   // LVM refuses a new thin volume in a pool above its autoextend threshold (lvmthin(7), "Thin pool
   // data and metadata")
   private Optional<Obstacle> poolTooFull() {
-    Layer.ThinPool pool = (Layer.ThinPool) context.cluster().lowerLayers(volume).getFirst();
+    ThinPool pool = (ThinPool) context.cluster().lowerLayers(volume).getFirst();
     int most = fullest(pool);
     return observed(pool.name().text())
         .filter(

@@ -2,20 +2,21 @@ package io.cairn.engine.lxc;
 
 import io.cairn.graph.ContainerContents;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.net.Subnet;
 import java.util.List;
 import java.util.Optional;
 
 /** A container and its planned clone, which is on the same file system under another name. */
-public record ContainerClone(Layer.Lxc origin, Layer.Lxc copy) {
+public record ContainerClone(Lxc origin, Lxc copy) {
   /** The clone of the layer; empty if the layer is not a container. */
   public static Optional<ContainerClone> of(Layer layer, LayerName name, Optional<Subnet> address) {
-    return layer instanceof Layer.Lxc origin
+    return layer instanceof Lxc origin
         ? Optional.of(
             new ContainerClone(
                 origin,
-                new Layer.Lxc(
+                new Lxc(
                     name,
                     origin.over(),
                     origin.image(),

@@ -4,7 +4,7 @@ import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.MacAddress;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
@@ -39,7 +39,7 @@ final class ContainerConfig {
   private ContainerConfig() {}
 
   /** The file on the replicated volume, read by LXC itself before it is moved into place. */
-  static ManagedFile file(Layer.Lxc layer, Cluster cluster, IdRange ids) {
+  static ManagedFile file(Lxc layer, Cluster cluster, IdRange ids) {
     return ManagedFile.whole(ContainerPaths.of(layer, cluster).config(), text(layer, cluster, ids))
         .checkedBy(
             "lxc-info",
@@ -51,7 +51,7 @@ final class ContainerConfig {
             "--state");
   }
 
-  private static String text(Layer.Lxc layer, Cluster cluster, IdRange ids) {
+  private static String text(Lxc layer, Cluster cluster, IdRange ids) {
     ContainerPaths place = ContainerPaths.of(layer, cluster);
     StringBuilder text = new StringBuilder();
     text.append("lxc.include = /usr/share/lxc/config/common.conf\n");
@@ -73,7 +73,7 @@ final class ContainerConfig {
     return text.toString();
   }
 
-  private static SequencedMap<String, String> declaredLimits(Layer.Lxc layer) {
+  private static SequencedMap<String, String> declaredLimits(Lxc layer) {
     SequencedMap<String, String> limits = new LinkedHashMap<>();
     layer.memory().ifPresent(memory -> limits.put(MEMORY, String.valueOf(memory.bytes())));
     layer.cpus().ifPresent(n -> limits.put(CPU, n * CPU_PERIOD + " " + CPU_PERIOD));
@@ -81,7 +81,7 @@ final class ContainerConfig {
   }
 
   /** Every limit with its value for the kernel (cgroup v2); {@code max} means unlimited. */
-  static SequencedMap<String, String> limits(Layer.Lxc layer) {
+  static SequencedMap<String, String> limits(Lxc layer) {
     SequencedMap<String, String> limits = new LinkedHashMap<>();
     limits.put(MEMORY, "max");
     limits.put(CPU, "max " + CPU_PERIOD);
@@ -90,11 +90,11 @@ final class ContainerConfig {
   }
 
   /** A host name has no underscores (hostname(7)). */
-  static String hostName(Layer.Lxc layer) {
+  static String hostName(Lxc layer) {
     return layer.name().text().replace('_', '-');
   }
 
-  private static String network(Layer.Lxc layer, Cluster cluster) {
+  private static String network(Lxc layer, Cluster cluster) {
     Optional<Network> network = layer.network().map(cluster::network);
     if (network.flatMap(Network::bridge).isEmpty()) {
       return "lxc.net.0.type = empty\n";
@@ -165,7 +165,7 @@ final class ContainerConfig {
   }
 
   /** The ID range that owns the existing container's files. */
-  static Optional<IdRange> idRange(NodeFacts facts, Layer.Lxc layer, Cluster cluster) {
+  static Optional<IdRange> idRange(NodeFacts facts, Lxc layer, Cluster cluster) {
     return facts
         .file(ContainerPaths.of(layer, cluster).config())
         .found()

@@ -1,7 +1,7 @@
 package io.cairn.engine.lxc;
 
 import io.cairn.engine.step.Command;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param ids the UID range of its files; empty for a privileged container
  */
-record ContainerCreation(Layer.Lxc layer, ContainerPaths place, Optional<IdRange> ids) {
+record ContainerCreation(Lxc layer, ContainerPaths place, Optional<IdRange> ids) {
 
   List<Command> commands(ContainerImage image) {
     List<Command> commands = new ArrayList<>();

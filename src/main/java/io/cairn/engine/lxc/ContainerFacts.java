@@ -4,7 +4,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.readiness.ReadyState;
 import io.cairn.engine.step.RootDirectory;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Reply;
@@ -61,7 +61,7 @@ record ContainerFacts(
     LOST
   }
 
-  static ContainerFacts of(Layer.Lxc layer, NodeName node, Context context, NodeFacts facts) {
+  static ContainerFacts of(Lxc layer, NodeName node, Context context, NodeFacts facts) {
     Optional<Reply> reply = facts.reply(LxcProbes.container(layer.name()));
     List<String> lines = reply.map(r -> r.out().lines().toList()).orElse(List.of());
     boolean mounted = ContainerPaths.of(layer, context.cluster()).isMounted(facts, node, context);

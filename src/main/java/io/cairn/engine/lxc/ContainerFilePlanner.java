@@ -9,7 +9,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.ServiceFile;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Plural;
@@ -26,7 +26,7 @@ import java.util.Optional;
  *     rolled back
  */
 record ContainerFilePlanner(
-    Layer.Lxc layer, NodeName node, FileGroup group, ContentFacts seen, boolean answers) {
+    Lxc layer, NodeName node, FileGroup group, ContentFacts seen, boolean answers) {
   /** The steps, in the order in which they must run. */
   List<Step> steps() {
     List<ServiceFile> changed = declared().stream().filter(found()::differs).toList();

@@ -3,13 +3,13 @@ package io.cairn.engine.lxc;
 import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerSizes;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.unit.Plural;
 import java.util.List;
 import java.util.Optional;
 
-record ContainerGuide(Layer.Lxc layer, Cluster cluster) implements LayerGuide {
+record ContainerGuide(Lxc layer, Cluster cluster) implements LayerGuide {
   @Override
   public List<String> size(LayerSizes measure) {
     return List.of(

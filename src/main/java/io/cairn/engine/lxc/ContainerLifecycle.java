@@ -9,7 +9,7 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
@@ -22,8 +22,8 @@ import java.util.List;
  * @param contentsFollow whether the steps of {@link ContentPlanner} follow a start; the {@code
  *     ready} check may pass only after them
  */
-record ContainerLifecycle(Layer.Lxc layer, NodeName node, Context context, boolean contentsFollow) {
-  ContainerLifecycle(Layer.Lxc layer, NodeName node, Context context) {
+record ContainerLifecycle(Lxc layer, NodeName node, Context context, boolean contentsFollow) {
+  ContainerLifecycle(Lxc layer, NodeName node, Context context) {
     this(layer, node, context, false);
   }
 

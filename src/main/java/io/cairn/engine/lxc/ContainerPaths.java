@@ -5,7 +5,8 @@ import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.RootDirectory;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -16,17 +17,17 @@ import io.cairn.graph.storage.FileSystemFormat;
  *
  * @param below its backing file system layer
  */
-record ContainerPaths(LayerName name, Layer.FileSystem below) {
+record ContainerPaths(LayerName name, FileSystem below) {
   /** The default path of the LXC tools (lxc.system.conf(5), {@code lxc.lxcpath}). */
   static final String REGISTRY = "/var/lib/lxc";
 
   /** The name of the file that records the image, next to the root file system. */
   static final String ORIGIN = "made-from";
 
-  static ContainerPaths of(Layer.Lxc layer, Cluster cluster) {
+  static ContainerPaths of(Lxc layer, Cluster cluster) {
     return cluster.lowerLayers(layer).stream()
-        .filter(Layer.FileSystem.class::isInstance)
-        .map(Layer.FileSystem.class::cast)
+        .filter(FileSystem.class::isInstance)
+        .map(FileSystem.class::cast)
         .findFirst()
         .map(below -> new ContainerPaths(layer.name(), below))
         .orElseThrow(
@@ -36,7 +37,7 @@ record ContainerPaths(LayerName name, Layer.FileSystem below) {
   }
 
   /** A container's backing layer, as the cluster file names it. */
-  static LayerName overName(Layer.Lxc layer) {
+  static LayerName overName(Lxc layer) {
     return layer.over().parts().stream()
         .filter(Below.OnLayer.class::isInstance)
         .map(part -> ((Below.OnLayer) part).name())

@@ -13,7 +13,7 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 
 /** The planner for one container on one node. */
 final class ContainerPlanner {
-  private final Layer.Lxc layer;
+  private final Lxc layer;
   private final NodeName node;
   private final Context context;
   private final NodeFacts survey;
@@ -32,7 +32,7 @@ final class ContainerPlanner {
   private final ContainerPaths place;
   private final IdRange ids;
 
-  ContainerPlanner(Layer.Lxc layer, NodeName node, Context context, NodeFacts survey, IdRange ids) {
+  ContainerPlanner(Lxc layer, NodeName node, Context context, NodeFacts survey, IdRange ids) {
     this.layer = layer;
     this.node = node;
     this.context = context;

@@ -8,7 +8,7 @@ import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
@@ -20,11 +20,11 @@ import java.util.List;
  * or a layer below it.
  */
 final class ContainerRemoval {
-  private final Layer.Lxc layer;
+  private final Lxc layer;
   private final Context context;
   private final ContainerPaths place;
 
-  ContainerRemoval(Layer.Lxc layer, Context context) {
+  ContainerRemoval(Lxc layer, Context context) {
     this.layer = layer;
     this.context = context;
     this.place = ContainerPaths.of(layer, context.cluster());

@@ -5,7 +5,7 @@ import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.readiness.ReadinessProbe;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
@@ -34,7 +34,7 @@ final class ContainerRestoreCheck {
    *
    * @param copy shell for its directory
    */
-  static String run(Layer.Lxc layer, String copy) {
+  static String run(Lxc layer, String copy) {
     return "sh %s %s %s%s"
         .formatted(
             PATH,

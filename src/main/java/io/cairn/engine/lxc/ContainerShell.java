@@ -1,7 +1,7 @@
 package io.cairn.engine.lxc;
 
 import io.cairn.engine.step.Command;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 
@@ -9,7 +9,7 @@ import io.cairn.shell.Shell;
  * The shell that runs scripts inside a running container, with the container's own programs and
  * IDs. Its symbolic links resolve in its own root directory, so they lead to nothing of the node.
  */
-record ContainerShell(Layer.Lxc layer) {
+record ContainerShell(Lxc layer) {
   /** Where a script's log stays, for messages. */
   static final String WHERE = "in the container";
 

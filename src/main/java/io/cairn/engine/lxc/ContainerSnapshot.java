@@ -9,7 +9,7 @@ import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -17,8 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Snapshots and clones of one container, on the node that has its file system mounted. */
-record ContainerSnapshot(Layer.Lxc layer, NodeName node, Context context)
-    implements SnapshotSource {
+record ContainerSnapshot(Lxc layer, NodeName node, Context context) implements SnapshotSource {
   /** Shell for the timestamp in a snapshot's name; in UTC, so that names sort by time. */
   static final String NOW = "$(date --utc +%Y%m%dT%H%M%SZ)";
 
@@ -30,7 +29,7 @@ record ContainerSnapshot(Layer.Lxc layer, NodeName node, Context context)
     return place().snapshots() + "/" + name;
   }
 
-  private Step.Builder step(Layer.Lxc of, String verb) {
+  private Step.Builder step(Lxc of, String verb) {
     return Step.layer(of.name(), verb, node)
         .guard(LxcGuards.isMounted(place().below(), node, context))
         .guard(place().containers().guard())
@@ -126,7 +125,7 @@ record ContainerSnapshot(Layer.Lxc layer, NodeName node, Context context)
   }
 
   /** Clones a snapshot, or the current root file system. */
-  Step cloneTo(Layer.Lxc copy, Optional<SnapshotName> from) {
+  Step cloneTo(Lxc copy, Optional<SnapshotName> from) {
     String source = from.map(this::path).orElse(place().rootfs());
     ContainerPaths to = ContainerPaths.of(copy, context.cluster());
     Optional<IdRange> ids = LxcEngine.range(layer, SubIdAllocation.choose(context));

@@ -8,7 +8,7 @@ import io.cairn.engine.LayerState;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.snapshot.SnapshotTimers;
 import io.cairn.engine.systemd.Units;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Locale;
@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 
 /** The state of a container on a node, for {@code status}. */
 final class ContainerStates {
-  private final Layer.Lxc layer;
+  private final Lxc layer;
   private final Context context;
   private final List<Finding> findings;
 
-  ContainerStates(Layer.Lxc layer, Context context) {
+  ContainerStates(Lxc layer, Context context) {
     this.layer = layer;
     this.context = context;
     this.findings = LxcRules.of(layer, context);

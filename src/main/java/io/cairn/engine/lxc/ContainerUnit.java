@@ -3,7 +3,7 @@ package io.cairn.engine.lxc;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.name.LayerName;
 import io.cairn.shell.Script;
 
@@ -11,7 +11,7 @@ import io.cairn.shell.Script;
 final class ContainerUnit {
   private ContainerUnit() {}
 
-  static String name(Layer.Lxc layer) {
+  static String name(Lxc layer) {
     return name(layer.name());
   }
 
@@ -26,7 +26,7 @@ final class ContainerUnit {
    * restart. The container runs in the foreground, so that systemd notices its exit. {@code
    * lxc-stop} asks its init to shut down, and kills it after the timeout.
    */
-  static ManagedFile file(Layer.Lxc layer, Cluster cluster) {
+  static ManagedFile file(Lxc layer, Cluster cluster) {
     ContainerPaths place = ContainerPaths.of(layer, cluster);
     StringBuilder text = new StringBuilder("[Unit]\n");
     text.append("Description=Container ").append(layer.name()).append(" (Cairn)\n");
@@ -41,7 +41,7 @@ final class ContainerUnit {
     return ManagedFile.whole(Units.path(name(layer)), text.toString());
   }
 
-  private static String service(Layer.Lxc layer, ContainerPaths place) {
+  private static String service(Lxc layer, ContainerPaths place) {
     return Script.of(
             """
 

@@ -4,7 +4,7 @@ import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.files.FileFacts;
 import io.cairn.graph.ContainerContents;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.ServiceFile;
 import io.cairn.shell.Printable;
 import io.cairn.shell.Reply;
@@ -33,11 +33,11 @@ sealed interface ContentFacts {
   record Read(List<String> missing, FileFacts files, List<FileGroup> owed)
       implements ContentFacts {}
 
-  private static String name(Layer.Lxc layer) {
+  private static String name(Lxc layer) {
     return "lxc:contents:" + layer.name();
   }
 
-  static Probe probe(Layer.Lxc layer) {
+  static Probe probe(Lxc layer) {
     ContainerContents contents = layer.contents();
     String script =
         Script.resource(ContentFacts.class, "read-contents.sh")
@@ -58,7 +58,7 @@ sealed interface ContentFacts {
                 new ContainerShell(layer).probe(script, bytes)));
   }
 
-  static ContentFacts of(Layer.Lxc layer, NodeFacts facts) {
+  static ContentFacts of(Lxc layer, NodeFacts facts) {
     List<String> lines =
         facts
             .reply(name(layer))

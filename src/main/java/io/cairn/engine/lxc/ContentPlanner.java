@@ -8,7 +8,7 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
@@ -23,12 +23,12 @@ import java.util.Set;
  *
  * @param answers whether the container runs and passes its {@code ready} check
  */
-record ContentPlanner(Layer.Lxc layer, NodeName node, ContentFacts seen, boolean answers) {
+record ContentPlanner(Lxc layer, NodeName node, ContentFacts seen, boolean answers) {
   /** The reason for a step that has to find out for itself whether there is anything to do. */
   static final String NOT_KNOWN = "the container is not running, so its contents are not known yet";
 
   /** The container runs, but may lack the software that its {@code ready} check asks. */
-  static Condition booted(Layer.Lxc layer, NodeName node) {
+  static Condition booted(Lxc layer, NodeName node) {
     return LayerCondition.BOOTED.of(layer.name(), node);
   }
 

@@ -5,7 +5,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.files.FileFacts;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.ServiceFile;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.Optional;
 final class ContentRules {
   private ContentRules() {}
 
-  static List<Finding> of(Layer.Lxc layer, NodeName node, NodeFacts facts) {
+  static List<Finding> of(Lxc layer, NodeName node, NodeFacts facts) {
     if (layer.contents().isEmpty()) {
       return List.of();
     }
@@ -57,7 +57,7 @@ final class ContentRules {
   }
 
   // not an error: one overloaded container must not block the changes to all other layers
-  private static Finding unreadable(Layer.Lxc layer, Location where, String why) {
+  private static Finding unreadable(Lxc layer, Location where, String why) {
     return Finding.warning(Code.LXC_CONTENTS_UNREADABLE)
         .at(where)
         .saw(why, "a report of its packages and files")

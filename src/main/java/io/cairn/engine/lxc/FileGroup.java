@@ -1,6 +1,6 @@
 package io.cairn.engine.lxc;
 
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.ServiceFile;
 import java.util.List;
 
@@ -22,7 +22,7 @@ enum FileGroup {
     return word;
   }
 
-  List<ServiceFile> of(Layer.Lxc layer) {
+  List<ServiceFile> of(Lxc layer) {
     return layer.contents().files().stream()
         .filter(file -> isForApt(file) == (this == APT))
         .toList();

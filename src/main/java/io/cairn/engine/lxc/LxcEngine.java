@@ -18,6 +18,7 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ public final class LxcEngine implements Activatable, Workload, Monitored {
 
   @Override
   public boolean owns(Layer layer) {
-    return layer instanceof Layer.Lxc;
+    return layer instanceof Lxc;
   }
 
   // listed explicitly, because lxc only recommends them: uidmap for mapped UIDs; apparmor, without
@@ -63,7 +64,7 @@ public final class LxcEngine implements Activatable, Workload, Monitored {
 
   @Override
   public Optional<HealthCheck> healthCheck(Layer layer, NodeName node, Cluster cluster) {
-    Layer.Lxc container = container(layer);
+    Lxc container = container(layer);
     return LxcShell.ready(container)
         .map(test -> ReadinessProbe.healthCheck(container, test, cluster));
   }
@@ -82,7 +83,7 @@ public final class LxcEngine implements Activatable, Workload, Monitored {
           .facts(node)
           .ifPresent(
               facts -> {
-                List<Layer.Lxc> layers = LxcProbes.on(context.cluster(), node);
+                List<Lxc> layers = LxcProbes.on(context.cluster(), node);
                 if (layers.stream().anyMatch(LxcEngine::isUnprivileged)) {
                   allot(SubIdAllocation.of(facts).missing(ids), ids, node).ifPresent(steps::add);
                 }
@@ -186,7 +187,7 @@ public final class LxcEngine implements Activatable, Workload, Monitored {
    * The prerequisites of every container step on a node: tools, subordinate IDs, the mounted file
    * system.
    */
-  static Set<Condition> basis(Layer.Lxc layer, NodeName node, Context context) {
+  static Set<Condition> basis(Lxc layer, NodeName node, Context context) {
     Set<Condition> basis = new HashSet<>(context.belowReady(layer, node));
     basis.add(NodeCondition.PACKAGES.on(node));
     if (isUnprivileged(layer)) {
@@ -199,19 +200,19 @@ public final class LxcEngine implements Activatable, Workload, Monitored {
     return basis;
   }
 
-  static Optional<IdRange> range(Layer.Lxc layer, IdRange ids) {
+  static Optional<IdRange> range(Lxc layer, IdRange ids) {
     return isUnprivileged(layer) ? Optional.of(ids) : Optional.empty();
   }
 
-  static boolean isUnprivileged(Layer.Lxc layer) {
+  static boolean isUnprivileged(Lxc layer) {
     return switch (layer.privilege()) {
       case UNPRIVILEGED -> true;
       case PRIVILEGED -> false;
     };
   }
 
-  private static Layer.Lxc container(Layer layer) {
-    if (layer instanceof Layer.Lxc lxc) {
+  private static Lxc container(Layer layer) {
+    if (layer instanceof Lxc lxc) {
       return lxc;
     }
     throw new IllegalArgumentException("This is a bug in Cairn: no container: " + layer.name());

@@ -2,7 +2,8 @@ package io.cairn.engine.lxc;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.step.Guard;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 
@@ -13,7 +14,7 @@ final class LxcGuards {
   /**
    * Nothing is written below the mount point unless the replicated file system is mounted there.
    */
-  static Guard isMounted(Layer.FileSystem below, NodeName node, Context context) {
+  static Guard isMounted(FileSystem below, NodeName node, Context context) {
     return Guard.isMounted(below.mount(), context.deviceBelow(below, node));
   }
 
@@ -44,21 +45,21 @@ final class LxcGuards {
   }
 
   /** The container is not running, with or without its unit. */
-  static Guard isStopped(Layer.Lxc layer) {
+  static Guard isStopped(Lxc layer) {
     return Guard.that(
         layer.name() + " is not running",
         LxcShell.state(layer)
             + "\n[ \"$state\" = STOPPED ] || [ \"$state\" = none ] || { echo \"the container is $state\"; exit 1; }");
   }
 
-  static Guard isRunning(Layer.Lxc layer) {
+  static Guard isRunning(Lxc layer) {
     return Guard.that(
         layer.name() + " is running",
         LxcShell.state(layer)
             + "\n[ \"$state\" = RUNNING ] || { echo \"the container is $state\"; exit 1; }");
   }
 
-  static Guard hasAddress(Layer.Lxc layer, String address) {
+  static Guard hasAddress(Lxc layer, String address) {
     return Guard.that(
         layer.name() + " has the address " + address,
         LxcShell.addresses(layer) + " | grep --quiet --fixed-strings --line-regexp -- " + address);

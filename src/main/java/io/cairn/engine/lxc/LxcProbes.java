@@ -5,6 +5,7 @@ import io.cairn.engine.readiness.ReadyState;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
@@ -20,7 +21,7 @@ final class LxcProbes {
 
   static List<Probe> of(Cluster cluster, NodeName node) {
     List<Probe> probes = new ArrayList<>();
-    for (Layer.Lxc layer : on(cluster, node)) {
+    for (Lxc layer : on(cluster, node)) {
       ContainerPaths place = ContainerPaths.of(layer, cluster);
       probes.add(
           new Probe(IMAGES, "ls -1 -- " + ContainerImage.DIRECTORY + " 2>/dev/null || true"));
@@ -56,7 +57,7 @@ final class LxcProbes {
   }
 
   // one line for each existing object: a keyword and its value
-  private static String script(Layer.Lxc layer, ContainerPaths place) {
+  private static String script(Lxc layer, ContainerPaths place) {
     String answers = LxcShell.ready(layer).map(ReadyState::probe).orElse("");
     return Script.of(
             """
@@ -95,15 +96,15 @@ final class LxcProbes {
             place.containers().probe(), Shell.quote(place.home()), place.containers().isRoots());
   }
 
-  static List<Layer.Lxc> on(Cluster cluster, NodeName node) {
+  static List<Lxc> on(Cluster cluster, NodeName node) {
     return only(cluster.bottomUpOn(node));
   }
 
-  static List<Layer.Lxc> all(Cluster cluster) {
+  static List<Lxc> all(Cluster cluster) {
     return only(cluster.bottomUp());
   }
 
-  private static List<Layer.Lxc> only(List<Layer> layers) {
-    return layers.stream().filter(Layer.Lxc.class::isInstance).map(Layer.Lxc.class::cast).toList();
+  private static List<Lxc> only(List<Layer> layers) {
+    return layers.stream().filter(Lxc.class::isInstance).map(Lxc.class::cast).toList();
   }
 }

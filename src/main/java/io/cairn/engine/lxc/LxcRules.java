@@ -6,7 +6,7 @@ import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.engine.UndeclaredLayer;
 import io.cairn.engine.fact.NodeFacts;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ final class LxcRules {
 
   static List<Finding> of(Context context) {
     List<Finding> findings = new ArrayList<>();
-    for (Layer.Lxc layer : LxcProbes.all(context.cluster())) {
+    for (Lxc layer : LxcProbes.all(context.cluster())) {
       findings.addAll(of(layer, context));
     }
     LxcProbes.all(context.cluster()).stream()
@@ -29,7 +29,7 @@ final class LxcRules {
     return List.copyOf(findings);
   }
 
-  static List<Finding> of(Layer.Lxc layer, Context context) {
+  static List<Finding> of(Lxc layer, Context context) {
     List<Finding> findings = new ArrayList<>();
     runsTwice(layer, context).ifPresent(findings::add);
     IdRange ids = SubIdAllocation.choose(context);
@@ -40,7 +40,7 @@ final class LxcRules {
   }
 
   private static List<Finding> on(
-      Layer.Lxc layer, NodeName node, Context context, NodeFacts facts, IdRange ids) {
+      Lxc layer, NodeName node, Context context, NodeFacts facts, IdRange ids) {
     List<Finding> findings = new ArrayList<>();
     ContainerFacts seen = ContainerFacts.of(layer, node, context, facts);
     ContainerPaths place = ContainerPaths.of(layer, context.cluster());
@@ -70,7 +70,7 @@ final class LxcRules {
     return findings;
   }
 
-  private static Optional<Finding> runsTwice(Layer.Lxc layer, Context context) {
+  private static Optional<Finding> runsTwice(Lxc layer, Context context) {
     List<NodeName> nodes =
         context.cluster().nodesOf(layer).stream()
             .filter(
@@ -93,7 +93,7 @@ final class LxcRules {
                     + ContainerUnit.name(layer)));
   }
 
-  private static Stream<Finding> writable(Layer.Lxc layer, Context context) {
+  private static Stream<Finding> writable(Lxc layer, Context context) {
     return context.cluster().nodesOf(layer).stream()
         .flatMap(
             node ->
@@ -114,7 +114,7 @@ final class LxcRules {
                 + path);
   }
 
-  private static Finding lost(Layer.Lxc layer, NodeName node, ContainerPaths place) {
+  private static Finding lost(Lxc layer, NodeName node, ContainerPaths place) {
     return Finding.error(Code.LXC_ROOTFS_MISSING)
         .at(Location.on(node, place.rootfs()))
         .saw("no root file system next to " + place.config(), "the container's files")
@@ -129,7 +129,7 @@ final class LxcRules {
                 + ".old");
   }
 
-  private static Optional<Finding> missingImage(Layer.Lxc layer, NodeName node, NodeFacts facts) {
+  private static Optional<Finding> missingImage(Lxc layer, NodeName node, NodeFacts facts) {
     return facts
         .reply(LxcProbes.image(layer.image()))
         .filter(reply -> !reply.ok())
@@ -143,7 +143,7 @@ final class LxcRules {
                         "Copy the image to the node:\nscp FILE " + node + ":" + layer.image()));
   }
 
-  private static Finding otherContainer(Layer.Lxc layer, NodeName node, ContainerPaths place) {
+  private static Finding otherContainer(Lxc layer, NodeName node, ContainerPaths place) {
     return Finding.error(Code.LXC_NAME_TAKEN)
         .at(Location.on(node, place.link()))
         .saw("a container that Cairn did not create", "a link to " + place.home())
@@ -157,7 +157,7 @@ final class LxcRules {
   }
 
   private static Optional<Finding> otherIds(
-      Layer.Lxc layer, NodeName node, Context context, NodeFacts facts) {
+      Lxc layer, NodeName node, Context context, NodeFacts facts) {
     ContainerPaths place = ContainerPaths.of(layer, context.cluster());
     Optional<String> config = facts.file(place.config()).found();
     boolean mapped = config.filter(text -> text.contains("lxc.idmap")).isPresent();
@@ -175,7 +175,7 @@ final class LxcRules {
                 "Revert the change, or create a new container under another name."));
   }
 
-  private static Finding otherImage(Layer.Lxc layer, NodeName node, String image) {
+  private static Finding otherImage(Lxc layer, NodeName node, String image) {
     return Finding.warning(Code.LXC_IMAGE_CHANGED)
         .at(Location.on(node, layer.name()))
         .saw("created from " + image, layer.image())

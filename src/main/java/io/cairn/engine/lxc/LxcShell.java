@@ -1,7 +1,7 @@
 package io.cairn.engine.lxc;
 
 import io.cairn.engine.readiness.ReadinessProbe;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.shell.Shell;
 import java.util.Optional;
 
@@ -12,7 +12,7 @@ final class LxcShell {
   /**
    * Sets {@code state}: RUNNING, STOPPED, FROZEN, ..., or {@code none} for an unknown container.
    */
-  static String state(Layer.Lxc layer) {
+  static String state(Lxc layer) {
     return "state=$("
         + info(layer, "--state")
         + " 2>/dev/null | sed 's/^State: *//')\n"
@@ -20,7 +20,7 @@ final class LxcShell {
   }
 
   /** Prints the addresses of the running container, one per line. */
-  static String addresses(Layer.Lxc layer) {
+  static String addresses(Lxc layer) {
     return info(layer, "--ips") + " 2>/dev/null | sed 's/^IP: *//'";
   }
 
@@ -29,7 +29,7 @@ final class LxcShell {
    * lxc-attach would pass on (attach.c closes none): the connection to Cairn, Cairn's lock, and
    * directories of the node.
    */
-  static String attach(Layer.Lxc layer) {
+  static String attach(Lxc layer) {
     return "lxc-attach 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&- --lxcpath=%s --name=%s --clear-env --"
         .formatted(ContainerPaths.REGISTRY, layer.name());
   }
@@ -38,13 +38,13 @@ final class LxcShell {
    * The test for {@code ready}, run inside; empty where none is declared. In a frozen container the
    * timeout inside would be frozen too.
    */
-  static Optional<String> ready(Layer.Lxc layer) {
+  static Optional<String> ready(Lxc layer) {
     return layer
         .ready()
         .map(ready -> "timeout -k 1 13 " + attach(layer) + " " + ReadinessProbe.inContainer(ready));
   }
 
-  static String info(Layer.Lxc layer, String what) {
+  static String info(Lxc layer, String what) {
     return "lxc-info --lxcpath=%s --name=%s --no-humanize %s"
         .formatted(ContainerPaths.REGISTRY, layer.name(), what);
   }

@@ -1,7 +1,7 @@
 package io.cairn.engine.lxc;
 
 import io.cairn.engine.step.Command;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.Optional;
  *
  * @param rootfs path on the node
  */
-record RootfsCustomization(Layer.Lxc layer, String rootfs, Optional<IdRange> ids) {
+record RootfsCustomization(Lxc layer, String rootfs, Optional<IdRange> ids) {
   private static final String SCRIPT =
       Shell.resource(RootfsCustomization.class, "settle.sh").replaceAll("(?m)^ *(?:#.*)?\\n", "");
 

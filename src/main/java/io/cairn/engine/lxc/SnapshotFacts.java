@@ -5,6 +5,7 @@ import io.cairn.engine.fact.Probe;
 import io.cairn.engine.snapshot.Snapshot;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -26,8 +27,7 @@ final class SnapshotFacts {
   static List<Probe> probes(Cluster cluster, NodeName node) {
     List<Probe> probes = new ArrayList<>();
     for (Layer layer : cluster.bottomUpOn(node)) {
-      if (layer instanceof Layer.FileSystem fileSystem
-          && fileSystem.format() == FileSystemFormat.BTRFS) {
+      if (layer instanceof FileSystem fileSystem && fileSystem.format() == FileSystemFormat.BTRFS) {
         probes.add(new Probe(probe(layer.name()), script(fileSystem)));
       }
     }
@@ -39,7 +39,7 @@ final class SnapshotFacts {
   }
 
   // a snapshot's own inode has the birth time of its origin: only Btrfs knows when it was taken
-  private static String script(Layer.FileSystem layer) {
+  private static String script(FileSystem layer) {
     return """
         mountpoint --quiet -- %1$s || exit 3
         for path in %1$s/.cairn/snapshots/*/*; do
@@ -54,7 +54,7 @@ final class SnapshotFacts {
   }
 
   /** The layers that have snapshots on that file system. */
-  static List<LayerName> names(Layer.FileSystem below, NodeFacts facts) {
+  static List<LayerName> names(FileSystem below, NodeFacts facts) {
     return facts.reply(probe(below.name())).filter(Reply::ok).stream()
         .flatMap(reply -> reply.out().lines())
         .map(line -> line.split(" ", 2)[0])
@@ -65,8 +65,7 @@ final class SnapshotFacts {
   }
 
   /** The snapshots of a layer on that file system, oldest first. */
-  static List<Snapshot> of(
-      LayerName layer, Layer.FileSystem below, NodeName node, NodeFacts facts) {
+  static List<Snapshot> of(LayerName layer, FileSystem below, NodeName node, NodeFacts facts) {
     return facts.reply(probe(below.name())).filter(Reply::ok).stream()
         .flatMap(reply -> reply.out().lines())
         .map(line -> line.split(" ", 3))

@@ -8,7 +8,8 @@ import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
@@ -24,8 +25,7 @@ import java.util.Optional;
  * MOUNT/.cairn/snapshots/LAYER/NAME/lxc/...     each container's root file system
  * </pre>
  */
-record SnapshotSet(Layer.FileSystem layer, NodeName node, Context context)
-    implements SnapshotSource {
+record SnapshotSet(FileSystem layer, NodeName node, Context context) implements SnapshotSource {
   private ContainerPaths place() {
     return new ContainerPaths(layer.name(), layer);
   }
@@ -116,11 +116,11 @@ record SnapshotSet(Layer.FileSystem layer, NodeName node, Context context)
   public List<Step> restore(SnapshotName name) {
     List<Step> steps = new ArrayList<>();
     List<Step> starts = new ArrayList<>();
-    List<Layer.Lxc> containers =
+    List<Lxc> containers =
         LxcProbes.on(context.cluster(), node).stream()
             .filter(lxc -> ContainerPaths.of(lxc, context.cluster()).below().equals(layer))
             .toList();
-    for (Layer.Lxc container : containers) {
+    for (Lxc container : containers) {
       ContainerLifecycle run = new ContainerLifecycle(container, node, context);
       boolean up =
           context
@@ -139,7 +139,7 @@ record SnapshotSet(Layer.FileSystem layer, NodeName node, Context context)
     return steps;
   }
 
-  private Step takePlace(SnapshotName name, List<Layer.Lxc> containers) {
+  private Step takePlace(SnapshotName name, List<Lxc> containers) {
     Step.Builder step =
         step("restore-" + name)
             .says("Roll back to snapshot " + name + ", containers included", "requested")
@@ -148,7 +148,7 @@ record SnapshotSet(Layer.FileSystem layer, NodeName node, Context context)
             .guard(isSet(name))
             .guard(isComplete())
             .guard(hasNoSubmounts());
-    for (Layer.Lxc container : containers) {
+    for (Lxc container : containers) {
       step.guard(LxcGuards.isStopped(container))
           .needs(Condition.stopped(container.name(), node))
           .provides(Condition.ready(container.name(), node));
@@ -156,7 +156,7 @@ record SnapshotSet(Layer.FileSystem layer, NodeName node, Context context)
     List<Command> commands = new ArrayList<>();
     commands.add(Command.script(take("before-restore-" + ContainerSnapshot.NOW)));
     commands.add(Command.script(files(path(name.text()) + "/top")));
-    for (Layer.Lxc container : containers) {
+    for (Lxc container : containers) {
       commands.add(Command.script(restored(container, name)));
     }
     return step.runs(commands).build();
@@ -172,7 +172,7 @@ record SnapshotSet(Layer.FileSystem layer, NodeName node, Context context)
   }
 
   /** Restores a container; one that was created after the set is left unchanged. */
-  private String restored(Layer.Lxc container, SnapshotName name) {
+  private String restored(Lxc container, SnapshotName name) {
     ContainerPaths place = ContainerPaths.of(container, context.cluster());
     String snapshot = path(name.text()) + "/lxc/" + place.name();
     Optional<IdRange> ids = LxcEngine.range(container, SubIdAllocation.choose(context));

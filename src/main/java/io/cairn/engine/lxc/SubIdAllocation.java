@@ -3,7 +3,7 @@ package io.cairn.engine.lxc;
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.ManagedFile;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -112,7 +112,7 @@ record SubIdAllocation(List<Entry> entries) {
 
   private static Set<IdRange> inUse(Context context) {
     Set<IdRange> used = new LinkedHashSet<>();
-    for (Layer.Lxc layer : LxcProbes.all(context.cluster())) {
+    for (Lxc layer : LxcProbes.all(context.cluster())) {
       for (NodeName node : context.cluster().nodesOf(layer)) {
         context
             .facts(node)

@@ -14,8 +14,16 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
+import io.cairn.graph.LvmLayer;
+import io.cairn.graph.Lxc;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.TopLayer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.SnapshotSchedule.Period;
 import io.cairn.graph.storage.FileSystemFormat;
@@ -56,20 +64,20 @@ record SubvolumeSchedule(Layer layer, ContainerPaths place, Cluster cluster) {
 
   private static Stream<SubvolumeSchedule> of(Layer layer, Cluster cluster) {
     return switch (layer) {
-      case Layer.FileSystem fileSystem when fileSystem.format() == FileSystemFormat.BTRFS ->
+      case FileSystem fileSystem when fileSystem.format() == FileSystemFormat.BTRFS ->
           Stream.of(
               new SubvolumeSchedule(
                   layer, new ContainerPaths(fileSystem.name(), fileSystem), cluster));
-      case Layer.Lxc container when ContainerPaths.of(container, cluster).hasSubvolumes() ->
+      case Lxc container when ContainerPaths.of(container, cluster).hasSubvolumes() ->
           Stream.of(new SubvolumeSchedule(layer, ContainerPaths.of(container, cluster), cluster));
-      case Layer.Existing _,
-          Layer.Partition _,
-          Layer.Raid _,
+      case ExistingLayer _,
+          Partition _,
+          Raid _,
           Luks _,
-          Layer.Lvm _,
-          Layer.Drbd _,
-          Layer.FileSystem _,
-          Layer.Top _ ->
+          LvmLayer _,
+          Drbd _,
+          FileSystem _,
+          TopLayer _ ->
           Stream.of();
     };
   }
@@ -84,7 +92,7 @@ record SubvolumeSchedule(Layer layer, ContainerPaths place, Cluster cluster) {
         Units.active(place.below(), cluster),
         script(),
         List.of(
-            layer instanceof Layer.Lxc ? "container" : "filesystem",
+            layer instanceof Lxc ? "container" : "filesystem",
             layer.name().text(),
             place.mount(),
             device));

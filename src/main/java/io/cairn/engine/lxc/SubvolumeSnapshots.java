@@ -6,10 +6,20 @@ import io.cairn.engine.snapshot.Snapshot;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Application;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.Export;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
+import io.cairn.graph.LvmLayer;
+import io.cairn.graph.Lxc;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
 import io.cairn.graph.Timer;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
 import java.util.List;
@@ -83,8 +93,8 @@ public final class SubvolumeSnapshots {
                 above ->
                     above instanceof Application
                         || above instanceof Timer
-                        || above instanceof Layer.Export
-                        || above instanceof Layer.Machine
+                        || above instanceof Export
+                        || above instanceof VirtualMachine
                         || above instanceof GlusterVolume)
             .findFirst();
     if (running.isPresent()) {
@@ -121,7 +131,7 @@ public final class SubvolumeSnapshots {
    * @param from the snapshot to copy; empty for the current state
    */
   public Answer clone(ContainerClone wanted, Optional<SnapshotName> from) {
-    Layer.Lxc origin = wanted.origin();
+    Lxc origin = wanted.origin();
     return on(
         origin,
         node ->
@@ -157,7 +167,7 @@ public final class SubvolumeSnapshots {
   }
 
   private Answer on(Layer layer, OnNode work) {
-    Optional<Layer.FileSystem> below = carrier(layer);
+    Optional<FileSystem> below = carrier(layer);
     if (below.isEmpty()) {
       return new Answer.Refused(
           layer.name() + " is of type " + layer.type() + ", which does not support snapshots.",
@@ -183,30 +193,23 @@ public final class SubvolumeSnapshots {
     return work.at(nodes.getFirst());
   }
 
-  private boolean isMounted(Layer.FileSystem below, NodeName node) {
+  private boolean isMounted(FileSystem below, NodeName node) {
     ContainerPaths place = new ContainerPaths(below.name(), below);
     return context.facts(node).filter(facts -> place.isMounted(facts, node, context)).isPresent();
   }
 
-  private Optional<Layer.FileSystem> carrier(Layer layer) {
+  private Optional<FileSystem> carrier(Layer layer) {
     return switch (layer) {
-      case Layer.FileSystem fileSystem -> Optional.of(fileSystem);
-      case Layer.Lxc container ->
-          Optional.of(ContainerPaths.of(container, context.cluster()).below());
-      case Layer.Existing _,
-          Layer.Partition _,
-          Layer.Raid _,
-          Luks _,
-          Layer.Lvm _,
-          Layer.Drbd _,
-          Layer.Top _ ->
+      case FileSystem fileSystem -> Optional.of(fileSystem);
+      case Lxc container -> Optional.of(ContainerPaths.of(container, context.cluster()).below());
+      case ExistingLayer _, Partition _, Raid _, Luks _, LvmLayer _, Drbd _, TopLayer _ ->
           Optional.empty();
     };
   }
 
   /** The snapshot source of a layer that has a {@link #carrier}. */
   private SnapshotSource kept(Layer layer, NodeName node) {
-    return layer instanceof Layer.Lxc container
+    return layer instanceof Lxc container
         ? new ContainerSnapshot(container, node, context)
         : new SnapshotSet(carrier(layer).orElseThrow(), node, context);
   }

@@ -6,8 +6,15 @@ import io.cairn.engine.Context;
 import io.cairn.engine.UndeclaredLayer;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.systemd.Units;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
+import io.cairn.graph.LvmLayer;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.TopLayer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
@@ -29,17 +36,12 @@ record UndeclaredContainers(NodeName node, Context context, NodeFacts facts) {
     SortedMap<LayerName, List<String>> seen = new TreeMap<>();
     for (Layer layer : context.cluster().bottomUpOn(node)) {
       switch (layer) {
-        case Layer.FileSystem below ->
+        case FileSystem below ->
             SnapshotFacts.names(below, facts)
                 .forEach(name -> add(name, "snapshots on " + below.name(), seen));
-        case Layer.Drbd resource ->
+        case Drbd resource ->
             wanted(resource).forEach(name -> add(name, "it starts with " + resource.name(), seen));
-        case Layer.Existing _,
-            Layer.Partition _,
-            Layer.Raid _,
-            Luks _,
-            Layer.Lvm _,
-            Layer.Top _ -> {}
+        case ExistingLayer _, Partition _, Raid _, Luks _, LvmLayer _, TopLayer _ -> {}
       }
     }
     return seen.entrySet().stream()
@@ -61,7 +63,7 @@ record UndeclaredContainers(NodeName node, Context context, NodeFacts facts) {
     }
   }
 
-  private List<LayerName> wanted(Layer.Drbd resource) {
+  private List<LayerName> wanted(Drbd resource) {
     return facts.file(Units.path(Units.target(resource.name()))).found().stream()
         .flatMap(text -> WANTED.matcher(text).results())
         .map(found -> found.group(1))

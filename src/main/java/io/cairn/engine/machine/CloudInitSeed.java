@@ -4,7 +4,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.GuestNic;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.net.Subnet;
 import io.cairn.shell.Script;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * The seed that cloud-init in a VM reads at boot (documentation of cloud-init, "NoCloud"): host
  * name, address and SSH keys.
  */
-record CloudInitSeed(Layer.Machine layer, Cluster cluster) {
+record CloudInitSeed(VirtualMachine layer, Cluster cluster) {
   private VmPaths paths() {
     return new VmPaths(layer);
   }

@@ -8,7 +8,7 @@ import io.cairn.engine.step.CreationMarker;
 import io.cairn.engine.step.DeviceIdentity;
 import io.cairn.engine.step.Guard;
 import io.cairn.graph.Below;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A block device that is a VM's boot disk. */
-record DeviceDisk(Layer.Machine layer, NodeName node, DevicePath device, Context context)
+record DeviceDisk(VirtualMachine layer, NodeName node, DevicePath device, Context context)
     implements VmDisk {
   private static final String HAS_PARTITIONS =
       "! cmp --silent --bytes=512 %1$s /dev/zero && [ -n \"$(blkid --probe --match-tag PTTYPE --output value -- %1$s)\" ]";

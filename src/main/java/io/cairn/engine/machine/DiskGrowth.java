@@ -6,7 +6,7 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Shell;
@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The steps that notify a running VM of its disks' new sizes; the guest grows its file systems. */
-record DiskGrowth(Layer.Machine layer, NodeName node, Context context) {
+record DiskGrowth(VirtualMachine layer, NodeName node, Context context) {
   /**
    * One disk of the VM.
    *

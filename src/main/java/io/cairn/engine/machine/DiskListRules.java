@@ -7,6 +7,8 @@ import io.cairn.engine.Context;
 import io.cairn.engine.OmittedUser;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Vip;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -15,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The checks of a changed list of disks against the definitions on the nodes. */
-public record DiskListRules(Layer.Machine vm, Context context) {
+public record DiskListRules(VirtualMachine vm, Context context) {
   List<Finding> all() {
     return Stream.concat(
             newBootDisk().map(this::bootDiskChanges).stream(),
@@ -61,7 +63,7 @@ public record DiskListRules(Layer.Machine vm, Context context) {
         .flatMap(
             volume ->
                 context.above(volume, node).stream()
-                    .filter(upper -> !upper.equals(vm) && !(upper instanceof Layer.Address))
+                    .filter(upper -> !upper.equals(vm) && !(upper instanceof Vip))
                     .map(upper -> stillAttached(node, volume, upper)));
   }
 

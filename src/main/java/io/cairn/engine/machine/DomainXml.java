@@ -2,7 +2,7 @@ package io.cairn.engine.machine;
 
 import io.cairn.graph.Cluster;
 import io.cairn.graph.GuestNic;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.shell.Script;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * @param hasKvm whether that node has KVM; otherwise QEMU emulates the CPU
  */
 record DomainXml(
-    Layer.Machine layer, Cluster cluster, VmDisk disk, List<FurtherDisk> further, boolean hasKvm) {
+    VirtualMachine layer, Cluster cluster, VmDisk disk, List<FurtherDisk> further, boolean hasKvm) {
   /**
    * Needed even for a headless VM: Debian 13's cloud image uses GRUB's terminal gfxterm (package
    * grub-cloud-amd64), and without a video device it hangs at "Booting Debian GNU/Linux".

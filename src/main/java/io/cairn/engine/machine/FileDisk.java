@@ -5,7 +5,8 @@ import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.RootDirectory;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
 import io.cairn.graph.unit.Size;
@@ -22,13 +23,13 @@ import java.util.stream.Stream;
  *
  * @param below the file system that holds it
  */
-record FileDisk(Layer.Machine layer, Layer.FileSystem below, NodeName node, Context context)
+record FileDisk(VirtualMachine layer, FileSystem below, NodeName node, Context context)
     implements VmDisk {
-  private static RootDirectory directory(Layer.FileSystem below) {
+  private static RootDirectory directory(FileSystem below) {
     return new RootDirectory(below.mount(), "machines");
   }
 
-  static String path(Layer.Machine layer, Layer.FileSystem below) {
+  static String path(VirtualMachine layer, FileSystem below) {
     return directory(below).path() + "/" + layer.name() + ".qcow2";
   }
 
@@ -45,7 +46,7 @@ record FileDisk(Layer.Machine layer, Layer.FileSystem below, NodeName node, Cont
    * The probe for the file. It prints {@code there}, {@code absent} or {@code closed}; then {@code
    * readable} if every user can read it, and the output of {@link RootDirectory#probe}.
    */
-  static String probe(Layer.Machine layer, Layer.FileSystem below) {
+  static String probe(VirtualMachine layer, FileSystem below) {
     return Script.of(
             """
             mountpoint --quiet -- @mount@ || { echo closed; exit 0; }

@@ -5,6 +5,7 @@ import io.cairn.engine.step.BlankDevice;
 import io.cairn.engine.step.Guard;
 import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
@@ -23,7 +24,7 @@ import java.util.stream.IntStream;
  */
 record FurtherDisk(LayerName volume, String target, DevicePath device) {
   /** The further disks on that node, from vdc on: vdb is the cloud-init seed. */
-  static List<FurtherDisk> of(Layer.Machine layer, NodeName node, Context context) {
+  static List<FurtherDisk> of(VirtualMachine layer, NodeName node, Context context) {
     List<Layer> volumes = VmDisks.further(layer, context.cluster());
     return IntStream.range(0, volumes.size())
         .mapToObj(
@@ -37,7 +38,7 @@ record FurtherDisk(LayerName volume, String target, DevicePath device) {
 
   /** The disks that the VM lacks although it is up. */
   static List<FurtherDisk> detached(
-      Layer.Machine layer, NodeName node, VmFacts seen, Context context) {
+      VirtualMachine layer, NodeName node, VmFacts seen, Context context) {
     return of(layer, node, context).stream()
         .filter(disk -> seen.isUp() && !seen.serials().contains(disk.volume.text()))
         .toList();

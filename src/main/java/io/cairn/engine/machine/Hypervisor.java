@@ -5,7 +5,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import java.util.Optional;
 /** The hypervisor of a VM: the commands that define, start, stop and query it. */
 sealed interface Hypervisor permits Libvirt, Xen {
   /** The hypervisor of that VM. */
-  static Hypervisor of(Layer.Machine layer, Cluster cluster) {
+  static Hypervisor of(VirtualMachine layer, Cluster cluster) {
     return switch (layer.by()) {
       case KVM -> new Libvirt(layer, cluster);
       case XEN -> new Xen(layer, cluster);

@@ -6,7 +6,7 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Firmware;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** QEMU with KVM, run by libvirt. */
-record Libvirt(Layer.Machine layer, Cluster cluster) implements Hypervisor {
+record Libvirt(VirtualMachine layer, Cluster cluster) implements Hypervisor {
   private static final String VIRSH = "virsh --quiet --connect=qemu:///system ";
 
   /** The packages that run the VM; socat carries a live migration. */
-  static List<String> packages(Layer.Machine layer) {
+  static List<String> packages(VirtualMachine layer) {
     return Stream.concat(
             Stream.of("libvirt-daemon-system", "libvirt-clients", "qemu-system-x86", "socat"),
             layer.firmware() == Firmware.UEFI ? Stream.of(Ovmf.PACKAGE) : Stream.empty())

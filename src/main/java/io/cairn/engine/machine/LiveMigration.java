@@ -11,7 +11,8 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.shell.Script;
@@ -27,8 +28,8 @@ import java.util.stream.Stream;
  * @param address the replication address of the target
  */
 public record LiveMigration(
-    Layer.Machine vm,
-    Layer.Drbd resource,
+    VirtualMachine vm,
+    Drbd resource,
     NodeName from,
     NodeName to,
     IpAddress address,

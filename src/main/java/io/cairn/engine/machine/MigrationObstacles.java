@@ -3,7 +3,8 @@ package io.cairn.engine.machine;
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.DrbdOptions;
@@ -20,7 +21,7 @@ public final class MigrationObstacles {
   private MigrationObstacles() {}
 
   /** The resource on which the VM can be migrated, as far as the cluster file decides. */
-  static Optional<Layer.Drbd> resource(Layer.Machine vm, Cluster cluster) {
+  static Optional<Drbd> resource(VirtualMachine vm, Cluster cluster) {
     return cluster
         .mobility(vm)
         .resource()
@@ -28,7 +29,7 @@ public final class MigrationObstacles {
   }
 
   /** The first obstacle in the cluster file. */
-  public static Optional<String> declared(Layer.Machine vm, Layer.Drbd resource, Cluster cluster) {
+  public static Optional<String> declared(VirtualMachine vm, Drbd resource, Cluster cluster) {
     List<NodeName> nodes = cluster.nodesOf(resource);
     if (!(Hypervisor.of(vm, cluster) instanceof Libvirt)) {
       return Optional.of("only KVM guests are migrated");
@@ -41,7 +42,7 @@ public final class MigrationObstacles {
     }
     if (nodes.size() != 2
         || resource.isShared()
-        || cluster.downFrom(resource).stream().filter(Layer.Drbd.class::isInstance).count() > 1) {
+        || cluster.downFrom(resource).stream().filter(Drbd.class::isInstance).count() > 1) {
       return Optional.of(resource.name() + " is stacked or dual-primary");
     }
     // drbd.conf-8.4(5), allow-two-primaries
@@ -58,7 +59,7 @@ public final class MigrationObstacles {
 
   /** The first obstacle on the two nodes, which have both answered. */
   public static Optional<String> observed(
-      Layer.Machine vm, NodeName from, NodeName to, Context context) {
+      VirtualMachine vm, NodeName from, NodeName to, Context context) {
     NodeFacts source = context.facts(from).orElseThrow();
     NodeFacts target = context.facts(to).orElseThrow();
     VmFacts here = VmFacts.of(vm, source);
@@ -79,7 +80,7 @@ public final class MigrationObstacles {
 
   /** The first obstacle of this VM that {@code cairn apply} removes. */
   public static Optional<String> unapplied(
-      Layer.Machine vm, NodeName from, NodeName to, Context context) {
+      VirtualMachine vm, NodeName from, NodeName to, Context context) {
     return Stream.of(from, to)
         .flatMap(node -> missingPackage(vm, node, context).stream())
         .findFirst()
@@ -89,7 +90,7 @@ public final class MigrationObstacles {
   }
 
   /** The unit and its script may be those of an earlier version. */
-  private static Optional<String> undefined(Layer.Machine vm, NodeName node, Context context) {
+  private static Optional<String> undefined(VirtualMachine vm, NodeName node, Context context) {
     NodeFacts facts = context.facts(node).orElseThrow();
     VmFacts seen = VmFacts.of(vm, facts);
     boolean isDefined =
@@ -102,7 +103,7 @@ public final class MigrationObstacles {
 
   /** The target records its own definition as that of the VM, which would hide a due restart. */
   private static Optional<String> otherDefinition(
-      Layer.Machine vm, NodeName from, NodeName to, Context context) {
+      VirtualMachine vm, NodeName from, NodeName to, Context context) {
     NodeFacts source = context.facts(from).orElseThrow();
     NodeFacts target = context.facts(to).orElseThrow();
     Optional<String> running = source.file(new VmPaths(vm).started()).found();
@@ -117,7 +118,7 @@ public final class MigrationObstacles {
   }
 
   /** Likewise the target records the size of the device as the size that the guest sees. */
-  private static Optional<String> grownDisk(Layer.Machine vm, NodeName node, Context context) {
+  private static Optional<String> grownDisk(VirtualMachine vm, NodeName node, Context context) {
     Optional<Size> device = context.size(new VmDisks(vm, context.cluster()).boot(node), node);
     return VmFacts.of(vm, context.facts(node).orElseThrow())
         .size()
@@ -125,7 +126,8 @@ public final class MigrationObstacles {
         .map(_ -> "it has not been notified that its disk has grown");
   }
 
-  private static Optional<String> missingPackage(Layer.Machine vm, NodeName node, Context context) {
+  private static Optional<String> missingPackage(
+      VirtualMachine vm, NodeName node, Context context) {
     NodeFacts facts = context.facts(node).orElseThrow();
     return Libvirt.packages(vm).stream()
         .filter(name -> !facts.system().packages().containsKey(name))

@@ -1,7 +1,7 @@
 package io.cairn.engine.machine;
 
 import io.cairn.graph.Firmware;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 
 /**
  * The UEFI firmware of a VM, from Debian's package ovmf (its README.Debian; libvirt, "Domain XML
@@ -25,7 +25,7 @@ final class Ovmf {
    * The lines of the domain's {@code os} element; empty for BIOS. The store is on a tmpfs, so that
    * unbooted.sh does not take the firmware's writes for those of a booted guest.
    */
-  static String elements(Layer.Machine layer) {
+  static String elements(VirtualMachine layer) {
     return switch (layer.firmware()) {
       case BIOS -> "";
       case UEFI ->

@@ -5,7 +5,8 @@ import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.CreateIfMissing;
 import io.cairn.engine.step.Guard;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
 import java.util.List;
@@ -14,8 +15,8 @@ import java.util.Optional;
 /** The boot disk of a VM: its guards, and the commands that write an image to it. */
 sealed interface VmDisk permits DeviceDisk, FileDisk {
   /** The disk of that VM on that node. */
-  static VmDisk of(Layer.Machine layer, NodeName node, Context context) {
-    return context.cluster().lowerLayers(layer).getFirst() instanceof Layer.FileSystem below
+  static VmDisk of(VirtualMachine layer, NodeName node, Context context) {
+    return context.cluster().lowerLayers(layer).getFirst() instanceof FileSystem below
         ? new FileDisk(layer, below, node, context)
         : new DeviceDisk(layer, node, context.devicesBelow(layer, node).getFirst(), context);
   }

@@ -18,9 +18,11 @@ import io.cairn.engine.readiness.Monitored;
 import io.cairn.engine.readiness.ReadinessProbe;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.Layer;
 import io.cairn.graph.PortPurpose;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;
 import java.util.ArrayList;
@@ -38,7 +40,7 @@ public final class VmEngine
 
   @Override
   public boolean owns(Layer layer) {
-    return layer instanceof Layer.Machine;
+    return layer instanceof VirtualMachine;
   }
 
   @Override
@@ -72,14 +74,13 @@ public final class VmEngine
     return cluster.lowerLayers(layer).stream()
         .filter(
             below ->
-                !(below instanceof Layer.FileSystem files
-                    && files.format() == FileSystemFormat.BTRFS))
+                !(below instanceof FileSystem files && files.format() == FileSystemFormat.BTRFS))
         .findFirst();
   }
 
   @Override
   public Optional<HealthCheck> healthCheck(Layer layer, NodeName node, Cluster cluster) {
-    Layer.Machine machine = machine(layer);
+    VirtualMachine machine = machine(layer);
     return VmProbes.ready(machine).map(test -> ReadinessProbe.healthCheck(machine, test, cluster));
   }
 
@@ -88,7 +89,7 @@ public final class VmEngine
     return moving.stream()
             .anyMatch(
                 layer ->
-                    layer instanceof Layer.Machine vm && Hypervisor.of(vm, cluster) instanceof Xen)
+                    layer instanceof VirtualMachine vm && Hypervisor.of(vm, cluster) instanceof Xen)
         ? List.of(
             new FailbackCheck(
                 List.of(Code.KVM_BOOTED_WITHOUT_XEN, Code.HA_NEEDS_REBOOT),
@@ -98,7 +99,7 @@ public final class VmEngine
 
   @Override
   public boolean awaitsReboot(Layer layer, NodeName node, Context context) {
-    Layer.Machine machine = machine(layer);
+    VirtualMachine machine = machine(layer);
     return context
         .facts(node)
         .filter(
@@ -146,7 +147,7 @@ public final class VmEngine
     if (VmRestoreCheck.isOn(node, context.cluster())) {
       VmRestoreCheck.install(node, facts).ifPresent(steps::add);
     }
-    for (Layer.Machine layer : VmProbes.only(context.cluster().bottomUpOn(node))) {
+    for (VirtualMachine layer : VmProbes.only(context.cluster().bottomUpOn(node))) {
       steps.addAll(new VmPlanner(layer, node, context, facts).steps());
     }
     return steps;
@@ -169,7 +170,7 @@ public final class VmEngine
 
   @Override
   public Optional<String> files(Layer layer, Context context) {
-    return context.cluster().lowerLayers(layer).getFirst() instanceof Layer.FileSystem below
+    return context.cluster().lowerLayers(layer).getFirst() instanceof FileSystem below
         ? Optional.of(FileDisk.path(machine(layer), below))
         : Optional.empty();
   }
@@ -205,8 +206,8 @@ public final class VmEngine
         .toList();
   }
 
-  private static Layer.Machine machine(Layer layer) {
-    if (layer instanceof Layer.Machine machine) {
+  private static VirtualMachine machine(Layer layer) {
+    if (layer instanceof VirtualMachine machine) {
       return machine;
     }
     throw new IllegalArgumentException("This is a bug in Cairn: no machine: " + layer.name());

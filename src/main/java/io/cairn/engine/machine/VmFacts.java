@@ -2,7 +2,7 @@ package io.cairn.engine.machine;
 
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.readiness.ReadyState;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Reply;
 import java.time.Duration;
@@ -50,7 +50,7 @@ record VmFacts(
   /** The same time that a start waits for {@code ready}. */
   static final Duration BOOT_TIMEOUT = Duration.ofMinutes(5);
 
-  static VmFacts of(Layer.Machine layer, NodeFacts facts) {
+  static VmFacts of(VirtualMachine layer, NodeFacts facts) {
     List<String> lines =
         facts.reply(VmProbes.machine(layer)).map(Reply::out).orElse("").lines().toList();
     return new VmFacts(

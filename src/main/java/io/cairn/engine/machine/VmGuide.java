@@ -4,7 +4,8 @@ import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerSizes;
 import io.cairn.engine.Resizing;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.unit.Plural;
@@ -13,9 +14,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The texts of {@code cairn explain} for a VM. */
-record VmGuide(Layer.Machine layer, Cluster cluster) implements LayerGuide {
+record VmGuide(VirtualMachine layer, Cluster cluster) implements LayerGuide {
   private boolean hasFile() {
-    return cluster.lowerLayers(layer).getFirst() instanceof Layer.FileSystem;
+    return cluster.lowerLayers(layer).getFirst() instanceof FileSystem;
   }
 
   @Override

@@ -10,12 +10,12 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 
 /** The steps that start and stop an existing VM on one node. */
-record VmLifecycle(Layer.Machine layer, NodeName node, Context context) {
+record VmLifecycle(VirtualMachine layer, NodeName node, Context context) {
   private String unit() {
     return VmUnit.name(layer, context.cluster());
   }

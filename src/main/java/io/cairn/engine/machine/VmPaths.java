@@ -2,12 +2,12 @@ package io.cairn.engine.machine;
 
 import io.cairn.engine.step.CreationMarker;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /** The paths of a VM's files on every node that may run it. */
-record VmPaths(Layer.Machine layer) {
+record VmPaths(VirtualMachine layer) {
   /** The VM's UUID, the same on every node. */
   String id(Cluster cluster) {
     return UUID.nameUUIDFromBytes(

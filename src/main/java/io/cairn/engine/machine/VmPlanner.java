@@ -13,7 +13,7 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The planner for one VM on one node. */
-record VmPlanner(Layer.Machine layer, NodeName node, Context context, NodeFacts survey) {
+record VmPlanner(VirtualMachine layer, NodeName node, Context context, NodeFacts survey) {
   List<Step> steps() {
     List<Step> steps = new ArrayList<>();
     VmFacts seen = VmFacts.of(layer, survey);
@@ -227,12 +227,12 @@ record VmPlanner(Layer.Machine layer, NodeName node, Context context, NodeFacts 
         .provides(written(layer, node));
   }
 
-  static Condition written(Layer.Machine layer, NodeName node) {
+  static Condition written(VirtualMachine layer, NodeName node) {
     return LayerCondition.WRITTEN.of(layer.name(), node);
   }
 
   /** The conditions that the disk exists, and is active on that node. */
-  static Set<Condition> below(Layer.Machine layer, NodeName node, Context context) {
+  static Set<Condition> below(VirtualMachine layer, NodeName node, Context context) {
     Set<Condition> below = new HashSet<>(context.belowReady(layer, node));
     context
         .cluster()

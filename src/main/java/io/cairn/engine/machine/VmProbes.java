@@ -4,7 +4,9 @@ import io.cairn.engine.fact.Probe;
 import io.cairn.engine.readiness.ReadinessProbe;
 import io.cairn.engine.readiness.ReadyState;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.Endpoint;
@@ -24,12 +26,12 @@ final class VmProbes {
 
   private VmProbes() {}
 
-  static String machine(Layer.Machine layer) {
+  static String machine(VirtualMachine layer) {
     return "machine:run:" + layer.name();
   }
 
   /** The name of the probe for a VM whose disk is a file. */
-  static String file(Layer.Machine layer) {
+  static String file(VirtualMachine layer) {
     return "machine:file:" + layer.name();
   }
 
@@ -39,7 +41,7 @@ final class VmProbes {
 
   static List<Probe> of(Cluster cluster, NodeName node) {
     List<Probe> probes = new ArrayList<>();
-    List<Layer.Machine> layers = only(cluster.bottomUpOn(node));
+    List<VirtualMachine> layers = only(cluster.bottomUpOn(node));
     if (layers.isEmpty()) {
       return probes;
     }
@@ -47,7 +49,7 @@ final class VmProbes {
     if (VmRestoreCheck.isOn(node, cluster)) {
       probes.add(VmRestoreCheck.file().probe());
     }
-    for (Layer.Machine layer : layers) {
+    for (VirtualMachine layer : layers) {
       VmPaths paths = new VmPaths(layer);
       Hypervisor hypervisor = Hypervisor.of(layer, cluster);
       probes.add(hypervisor.script().probe());
@@ -60,7 +62,7 @@ final class VmProbes {
       probes.add(
           new Probe(machine(layer), script(layer, hypervisor, unit), List.of(unit))
               .withPreview(ReadyState.preview(layer.name().text(), unit)));
-      if (cluster.lowerLayers(layer).getFirst() instanceof Layer.FileSystem below) {
+      if (cluster.lowerLayers(layer).getFirst() instanceof FileSystem below) {
         probes.add(new Probe(file(layer), FileDisk.probe(layer, below)));
       }
       if (!(VmImage.of(layer.image()) instanceof VmImage.Debian)) {
@@ -71,7 +73,7 @@ final class VmProbes {
     return List.copyOf(probes);
   }
 
-  private static String script(Layer.Machine layer, Hypervisor hypervisor, String unit) {
+  private static String script(VirtualMachine layer, Hypervisor hypervisor, String unit) {
     return Script.of(
             """
             unit @unit@; printf 'enabled %s\nunit %s\nresult %s\n' "$enabled" "$active" "$result"
@@ -88,14 +90,14 @@ final class VmProbes {
   }
 
   /** Skipped for an installer, which waits for user input. */
-  private static String unbooted(Layer.Machine layer, Hypervisor hypervisor) {
+  private static String unbooted(VirtualMachine layer, Hypervisor hypervisor) {
     return VmImage.of(layer.image()) instanceof VmImage.Installer
         ? ""
         : "\n" + UNBOOTED + hypervisor.unbooted();
   }
 
   /** The test for {@code ready}, run on the node; without a host it asks the VM's address. */
-  static Optional<String> ready(Layer.Machine layer) {
+  static Optional<String> ready(VirtualMachine layer) {
     return layer
         .ready()
         .map(
@@ -110,10 +112,10 @@ final class VmProbes {
   // blkid(8) with --probe reads the device, not its cache. Reading a resource whose I/O is
   // suspended blocks forever. A resource's minor number is known only from its resource file, so
   // all are probed
-  private static String disks(List<Layer.Machine> layers, Cluster cluster, NodeName node) {
+  private static String disks(List<VirtualMachine> layers, Cluster cluster, NodeName node) {
     String devices =
         layers.stream()
-            .filter(layer -> !(cluster.lowerLayers(layer).getFirst() instanceof Layer.FileSystem))
+            .filter(layer -> !(cluster.lowerLayers(layer).getFirst() instanceof FileSystem))
             .map(layer -> Probe.word(new VmDisks(layer, cluster).boot(node), node, cluster))
             .filter(word -> !word.equals("''"))
             .distinct()
@@ -133,10 +135,10 @@ final class VmProbes {
         .formatted(devices);
   }
 
-  static List<Layer.Machine> only(List<Layer> layers) {
+  static List<VirtualMachine> only(List<Layer> layers) {
     return layers.stream()
-        .filter(Layer.Machine.class::isInstance)
-        .map(Layer.Machine.class::cast)
+        .filter(VirtualMachine.class::isInstance)
+        .map(VirtualMachine.class::cast)
         .toList();
   }
 }

@@ -8,7 +8,7 @@ import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The steps that remove a VM with its boot disk; only if it, or a layer below it, was named. */
-record VmRemoval(Layer.Machine layer, Context context) {
+record VmRemoval(VirtualMachine layer, Context context) {
   List<Step> steps() {
     List<Step> steps = new ArrayList<>();
     if (context.mayDestroy(layer)) {

@@ -6,7 +6,7 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Firmware;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmType;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
@@ -23,7 +23,7 @@ final class VmRestoreCheck {
   private VmRestoreCheck() {}
 
   /** KVM only: Xen reads a boot menu from the disk, whereas QEMU needs a boot sector. */
-  private static boolean isOf(Layer.Machine layer) {
+  private static boolean isOf(VirtualMachine layer) {
     return layer.by() == VmType.KVM;
   }
 
@@ -46,7 +46,7 @@ final class VmRestoreCheck {
    * @param copy shell for the root directory of the restored copy, or for the image of a device
    * @param file the path of the disk, unless it is a device
    */
-  static Optional<String> run(Layer.Machine layer, String copy, Optional<String> file) {
+  static Optional<String> run(VirtualMachine layer, String copy, Optional<String> file) {
     String disk = file.map(path -> copy + Shell.quote(path) + " qcow2").orElse(copy + " raw");
     String firmware =
         layer.firmware() == Firmware.UEFI ? " " + Ovmf.CODE + " " + Ovmf.TEMPLATE : "";

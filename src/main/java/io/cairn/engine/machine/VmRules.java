@@ -7,7 +7,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.BlankDevice;
 import io.cairn.graph.Firmware;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.Optional;
 final class VmRules {
   private VmRules() {}
 
-  static List<Finding> of(Layer.Machine layer, Context context) {
+  static List<Finding> of(VirtualMachine layer, Context context) {
     List<Finding> findings = new ArrayList<>();
     runsTwice(layer, context).ifPresent(findings::add);
     for (NodeName node : context.cluster().nodesOf(layer)) {
@@ -28,7 +28,7 @@ final class VmRules {
   }
 
   private static List<Finding> on(
-      Layer.Machine layer, NodeName node, Context context, NodeFacts facts) {
+      VirtualMachine layer, NodeName node, Context context, NodeFacts facts) {
     List<Finding> findings = new ArrayList<>();
     VmFacts seen = VmFacts.of(layer, facts);
     seen.id()
@@ -54,7 +54,7 @@ final class VmRules {
   }
 
   /** Warnings that say nothing about the health of the VM. */
-  static List<Finding> warnings(Layer.Machine layer, Context context) {
+  static List<Finding> warnings(VirtualMachine layer, Context context) {
     List<Finding> findings = new ArrayList<>();
     for (NodeName node : context.cluster().nodesOf(layer)) {
       context.facts(node).stream()
@@ -66,7 +66,7 @@ final class VmRules {
     return findings;
   }
 
-  private static Optional<Firmware> previousFirmware(Layer.Machine layer, Context context) {
+  private static Optional<Firmware> previousFirmware(VirtualMachine layer, Context context) {
     String definition = Hypervisor.of(layer, context.cluster()).path();
     return context.cluster().nodesOf(layer).stream()
         .flatMap(node -> context.facts(node).stream())
@@ -76,7 +76,7 @@ final class VmRules {
         .findFirst();
   }
 
-  private static Finding otherFirmware(Layer.Machine layer, Firmware previous) {
+  private static Finding otherFirmware(VirtualMachine layer, Firmware previous) {
     return Finding.warning(Code.KVM_FIRMWARE_CHANGES)
         .at(Location.of(layer.name()))
         .saw("a VM with " + previous, layer.firmware() + ", as the file says")
@@ -95,7 +95,7 @@ final class VmRules {
                 + "chown root %1$s && chmod go-w %1$s".formatted(path));
   }
 
-  private static Optional<Finding> runsTwice(Layer.Machine layer, Context context) {
+  private static Optional<Finding> runsTwice(VirtualMachine layer, Context context) {
     List<NodeName> nodes =
         context.cluster().nodesOf(layer).stream()
             .filter(
@@ -124,7 +124,7 @@ final class VmRules {
   }
 
   private static Optional<Finding> missingImage(
-      Layer.Machine layer, NodeName node, NodeFacts facts) {
+      VirtualMachine layer, NodeName node, NodeFacts facts) {
     return facts
         .reply(VmProbes.image(layer.image()))
         .filter(reply -> !reply.ok())
@@ -138,7 +138,7 @@ final class VmRules {
                         "Copy the image to the node:\nscp FILE " + node + ":" + layer.image()));
   }
 
-  private static Finding withoutXen(Layer.Machine layer, NodeName node) {
+  private static Finding withoutXen(VirtualMachine layer, NodeName node) {
     return Finding.warning(Code.KVM_BOOTED_WITHOUT_XEN)
         .at(Location.on(node, layer.name()).named(node.text()))
         .saw("Linux without a hypervisor", "Linux as Xen's dom0")
@@ -150,7 +150,7 @@ final class VmRules {
                 + " With automatic failover, run `cairn apply` again afterwards.");
   }
 
-  private static Finding withoutHvm(Layer.Machine layer, NodeName node) {
+  private static Finding withoutHvm(VirtualMachine layer, NodeName node) {
     return Finding.error(Code.KVM_IMAGE_NEEDS_HVM)
         .at(Location.on(node, layer.name()))
         .saw("a processor without VT-x or AMD-V", "one with either, for " + layer.image())
@@ -162,7 +162,7 @@ final class VmRules {
                 + ", or use `image: debian/12`, which runs as a PV guest.");
   }
 
-  private static Finding otherMachine(Layer.Machine layer, NodeName node, Context context) {
+  private static Finding otherMachine(VirtualMachine layer, NodeName node, Context context) {
     return Finding.error(Code.KVM_NAME_TAKEN)
         .at(Location.on(node, layer.name()))
         .saw("a VM that Cairn did not define", "no VM of that name, or one managed by Cairn")

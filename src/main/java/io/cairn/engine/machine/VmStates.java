@@ -8,13 +8,13 @@ import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.readiness.ReadyState;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Optional;
 
 /** The state of a VM on each of its nodes. */
-record VmStates(Layer.Machine layer, Context context) {
+record VmStates(VirtualMachine layer, Context context) {
   List<LayerState> all() {
     List<Finding> findings = VmRules.of(layer, context);
     return context.cluster().nodesOf(layer).stream()

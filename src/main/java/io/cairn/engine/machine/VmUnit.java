@@ -3,7 +3,8 @@ package io.cairn.engine.machine;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
 import io.cairn.shell.Script;
 import java.util.stream.Stream;
@@ -15,12 +16,12 @@ final class VmUnit {
 
   private VmUnit() {}
 
-  static String name(Layer.Machine layer, Cluster cluster) {
+  static String name(VirtualMachine layer, Cluster cluster) {
     return Units.active(layer, cluster).orElseThrow();
   }
 
   /** The unit file, the same on every node. */
-  static ManagedFile file(Layer.Machine layer, Cluster cluster) {
+  static ManagedFile file(VirtualMachine layer, Cluster cluster) {
     StringBuilder text = new StringBuilder("[Unit]\n");
     text.append("Description=Virtual machine ").append(layer.name()).append(" (Cairn)\n");
     unitsBelow(layer, cluster)
@@ -28,7 +29,7 @@ final class VmUnit {
     text.append(Units.partOf(layer, cluster));
     Hypervisor hypervisor = Hypervisor.of(layer, cluster);
     text.append("After=network.target ").append(String.join(" ", hypervisor.after())).append('\n');
-    if (cluster.lowerLayers(layer).getFirst() instanceof Layer.FileSystem below) {
+    if (cluster.lowerLayers(layer).getFirst() instanceof FileSystem below) {
       text.append("AssertPathIsMountPoint=").append(below.mount()).append('\n');
     }
     text.append(service(layer, hypervisor));
@@ -38,7 +39,7 @@ final class VmUnit {
   }
 
   /** The disks may be in several volume groups. */
-  private static Stream<String> unitsBelow(Layer.Machine layer, Cluster cluster) {
+  private static Stream<String> unitsBelow(VirtualMachine layer, Cluster cluster) {
     return Stream.concat(Stream.of(layer), VmDisks.further(layer, cluster).stream())
         .flatMap(each -> Units.below(each, cluster).stream())
         .distinct();
@@ -49,7 +50,7 @@ final class VmUnit {
    * the guest. The first ExecStopPost= then shuts the guest down. If the agent kills that one too,
    * its "-" lets the second power the guest off (systemd.service(5)).
    */
-  private static String service(Layer.Machine layer, Hypervisor hypervisor) {
+  private static String service(VirtualMachine layer, Hypervisor hypervisor) {
     return Script.of(
             """
 

@@ -5,7 +5,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Script;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * Xen, managed with xl(1): PV or PVH guests, see {@link XenMode}. The node must have been booted
  * under Xen, which Debian's boot loader does once the packages are installed.
  */
-record Xen(Layer.Machine layer, Cluster cluster) implements Hypervisor {
+record Xen(VirtualMachine layer, Cluster cluster) implements Hypervisor {
   private VmPaths paths() {
     return new VmPaths(layer);
   }

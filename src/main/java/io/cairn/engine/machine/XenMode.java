@@ -2,7 +2,7 @@ package io.cairn.engine.machine;
 
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.NodeFacts;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -31,7 +31,7 @@ enum XenMode {
    * The mode, the same on all nodes. An existing VM keeps its mode, since its kernel may support no
    * other; an administrator switches by setting PVH in one node's configuration.
    */
-  static XenMode of(Layer.Machine layer, Context context) {
+  static XenMode of(VirtualMachine layer, Context context) {
     List<NodeFacts> nodes =
         context.cluster().nodesOf(layer).stream()
             .flatMap(node -> context.facts(node).stream())

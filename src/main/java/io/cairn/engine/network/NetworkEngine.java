@@ -13,8 +13,15 @@ import io.cairn.engine.network.change.DesiredNetwork;
 import io.cairn.engine.network.change.NetworkFacts;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Luks;
+import io.cairn.graph.LvmLayer;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
@@ -83,15 +90,15 @@ public final class NetworkEngine implements Engine {
         .flatMap(
             layer ->
                 switch (layer) {
-                  case Layer.Address ip -> ip.sites().addresses().map(Subnet::address);
-                  case Layer.Drbd drbd -> drbd.pair().map(pair -> pair.address()).stream();
-                  case Layer.Existing _,
-                      Layer.Partition _,
-                      Layer.Raid _,
+                  case Vip ip -> ip.sites().addresses().map(Subnet::address);
+                  case Drbd drbd -> drbd.pair().map(pair -> pair.address()).stream();
+                  case ExistingLayer _,
+                      Partition _,
+                      Raid _,
                       Luks _,
-                      Layer.Lvm _,
-                      Layer.FileSystem _,
-                      Layer.Top _ ->
+                      LvmLayer _,
+                      FileSystem _,
+                      TopLayer _ ->
                       Stream.empty();
                 })
         .collect(Collectors.toSet());

@@ -10,7 +10,7 @@ import io.cairn.engine.network.change.DesiredNetwork;
 import io.cairn.engine.network.change.Link;
 import io.cairn.engine.network.change.NetworkFacts;
 import io.cairn.engine.network.change.NetworkRefusals;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Guest;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
@@ -98,7 +98,7 @@ record NodeVerdict(
         context.cluster().bottomUpOn(node).stream()
             .anyMatch(
                 layer ->
-                    layer instanceof Layer.Guest guest
+                    layer instanceof Guest guest
                         && guest.nics().stream()
                             .anyMatch(nic -> nic.network().equals(wanted.network())));
     return wanted

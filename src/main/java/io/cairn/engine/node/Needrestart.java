@@ -9,7 +9,7 @@ import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.TopLayer;
 import io.cairn.graph.name.NodeName;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -70,7 +70,7 @@ final class Needrestart {
   private static ManagedFile file(Cluster cluster, NodeName node) {
     String containers =
         cluster.bottomUpOn(node).stream()
-            .filter(Layer.Top.class::isInstance)
+            .filter(TopLayer.class::isInstance)
             .map(layer -> exemption(layer.name().text()))
             .collect(Collectors.joining());
     return ManagedFile.whole(

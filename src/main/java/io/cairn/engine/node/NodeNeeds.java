@@ -7,8 +7,9 @@ import io.cairn.engine.Requirements;
 import io.cairn.engine.fact.Distribution;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Luks;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.node.Tunnel;
 import io.cairn.graph.policy.Failover;
@@ -75,7 +76,7 @@ public record NodeNeeds(List<Engine> engines) {
     if (cluster.bottomUpOn(node).stream()
         .anyMatch(
             layer ->
-                layer instanceof Layer.Drbd resource
+                layer instanceof Drbd resource
                     && cluster.failover(resource) == Failover.AUTOMATIC)) {
       packages.addAll(distribution.clusterPackages());
       cluster.nodes().values().stream()
@@ -117,8 +118,8 @@ public record NodeNeeds(List<Engine> engines) {
   /** The packages of the node's services, which are installed only when their storage is ready. */
   public static List<String> servicePackages(Cluster cluster, NodeName node) {
     return cluster.bottomUpOn(node).stream()
-        .filter(Layer.Service.class::isInstance)
-        .map(Layer.Service.class::cast)
+        .filter(Service.class::isInstance)
+        .map(Service.class::cast)
         .flatMap(service -> service.packages().stream())
         .distinct()
         .toList();

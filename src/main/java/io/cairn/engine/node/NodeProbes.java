@@ -11,7 +11,7 @@ import io.cairn.engine.UpsMarker;
 import io.cairn.engine.fact.Distribution;
 import io.cairn.engine.fact.Probe;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ final class NodeProbes {
   }
 
   static boolean carriesDrbd(Cluster cluster, NodeName node) {
-    return cluster.bottomUpOn(node).stream().anyMatch(Layer.Drbd.class::isInstance);
+    return cluster.bottomUpOn(node).stream().anyMatch(Drbd.class::isInstance);
   }
 
   /** The output of {@link #SERVICES} if {@code lxc.service} waits needlessly at boot. */

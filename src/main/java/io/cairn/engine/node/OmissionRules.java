@@ -10,7 +10,10 @@ import io.cairn.engine.fact.InstalledUnit;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.ComposeApp;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.Export;
+import io.cairn.graph.Service;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +77,7 @@ record OmissionRules(NodeName node, Context context) {
   private Stream<Finding> exportedVolumes() {
     Cluster cluster = context.cluster();
     return cluster.bottomUpOn(node).stream()
-        .filter(Layer.Export.class::isInstance)
+        .filter(Export.class::isInstance)
         .flatMap(export -> cluster.lowerLayers(export).stream())
         .flatMap(lower -> OmittedUser.of(lower, context).stream())
         .filter(user -> user.node().equals(node))
@@ -155,7 +158,7 @@ record OmissionRules(NodeName node, Context context) {
   private Optional<Finding> secondPrimary(InstalledUnit omitted) {
     Cluster cluster = context.cluster();
     return cluster.bottomUpOn(node).stream()
-        .filter(layer -> layer instanceof Layer.Drbd resource && resource.isShared())
+        .filter(layer -> layer instanceof Drbd resource && resource.isShared())
         .filter(
             resource -> omitted.requires().contains(Units.active(resource, cluster).orElseThrow()))
         .filter(_ -> !omitted.requires().contains("dlm.service"))
@@ -169,7 +172,7 @@ record OmissionRules(NodeName node, Context context) {
                         + " is declared with two primaries, and two nodes would corrupt the layer."));
   }
 
-  private List<String> group(Layer.Drbd resource) {
+  private List<String> group(Drbd resource) {
     return context.cluster().groupOf(resource).members().stream()
         .map(member -> member.name().text())
         .toList();
@@ -188,16 +191,15 @@ record OmissionRules(NodeName node, Context context) {
     return cluster.bottomUpOn(node).stream()
         .filter(
             layer ->
-                (omitted.kind() == InstalledUnit.Kind.VM && layer instanceof Layer.Machine)
+                (omitted.kind() == InstalledUnit.Kind.VM && layer instanceof VirtualMachine)
                     || (omitted.kind() == InstalledUnit.Kind.COMPOSE && layer instanceof ComposeApp)
-                    || (omitted.kind() == InstalledUnit.Kind.SERVICE
-                        && layer instanceof Layer.Service))
+                    || (omitted.kind() == InstalledUnit.Kind.SERVICE && layer instanceof Service))
         .filter(layer -> !installed.contains(Units.active(layer, cluster).orElseThrow()))
         .filter(
             layer ->
                 Units.below(layer, cluster)
                     .map(omitted.requires()::contains)
-                    .orElse(layer instanceof Layer.Machine))
+                    .orElse(layer instanceof VirtualMachine))
         .findFirst()
         .map(
             layer ->
@@ -222,7 +224,7 @@ record OmissionRules(NodeName node, Context context) {
         cluster.bottomUpOn(node).stream()
             .anyMatch(
                 layer ->
-                    layer instanceof Layer.Drbd resource
+                    layer instanceof Drbd resource
                         && resources.contains(resource.name().text())
                         && !group(resource).containsAll(resources));
     return Optional.of(

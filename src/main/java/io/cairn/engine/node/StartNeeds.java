@@ -12,6 +12,8 @@ import io.cairn.engine.fact.AdminState;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
@@ -29,7 +31,7 @@ import java.util.stream.Stream;
  *
  * @param resource of a group, the first member
  */
-record StartNeeds(Layer.Drbd resource, NodeName node, Cluster cluster) {
+record StartNeeds(Drbd resource, NodeName node, Cluster cluster) {
   /** Its limit is below those of the survey (23 s) and of an alert's check (20 s). */
   private static final String FUNCTION =
       "start_needs() { timeout 18 sh -c %s sh \"$@\" 2> /dev/null; }\n"
@@ -42,8 +44,8 @@ record StartNeeds(Layer.Drbd resource, NodeName node, Cluster cluster) {
   /** One for each resource that can move to the node. */
   static List<StartNeeds> on(NodeName node, Cluster cluster) {
     return cluster.bottomUpOn(node).stream()
-        .filter(Layer.Drbd.class::isInstance)
-        .map(Layer.Drbd.class::cast)
+        .filter(Drbd.class::isInstance)
+        .map(Drbd.class::cast)
         .filter(each -> !each.isShared() && cluster.nodesOf(each).size() > 1)
         .filter(each -> cluster.groupOf(each).first().equals(each))
         .map(each -> new StartNeeds(each, node, cluster))
@@ -75,9 +77,8 @@ record StartNeeds(Layer.Drbd resource, NodeName node, Cluster cluster) {
     List<String> arguments = new ArrayList<>();
     arguments.add(
         cluster.bottomUpOn(node).stream()
-            .filter(
-                layer -> layer instanceof Layer.FileSystem && !Units.startsAtBoot(layer, cluster))
-            .map(layer -> ((Layer.FileSystem) layer).mount())
+            .filter(layer -> layer instanceof FileSystem && !Units.startsAtBoot(layer, cluster))
+            .map(layer -> ((FileSystem) layer).mount())
             .collect(Collectors.joining("\n")));
     arguments.add(resource.name() + ":" + Units.target(resource.name()));
     layers()

@@ -10,8 +10,11 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.MemberUnits;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
+import io.cairn.graph.ThinPool;
 import io.cairn.graph.Timer;
+import io.cairn.graph.TopLayer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
@@ -52,10 +55,10 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
                 + variable("witness", cluster.policy().witness().map(NodeName::text).orElse(""))
                 + variable("layers", words(on(Layer.class).map(layer -> layer.name().text())))
                 + variable("checks", String.join(" ", checks))
-                + function("each_resource", on(Layer.Drbd.class).map(this::resource))
-                + function("each_pool", on(Layer.ThinPool.class).map(this::pool))
-                + function("each_standby", on(Layer.Top.class).flatMap(this::standby))
-                + function("each_workload", on(Layer.Top.class).flatMap(this::workload))
+                + function("each_resource", on(Drbd.class).map(this::resource))
+                + function("each_pool", on(ThinPool.class).map(this::pool))
+                + function("each_standby", on(TopLayer.class).flatMap(this::standby))
+                + function("each_workload", on(TopLayer.class).flatMap(this::workload))
                 + (checks.contains("conditions") ? conditions() : ""))
         .withMode("0600");
   }
@@ -63,15 +66,13 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
   /** The script's functions {@code check_NAME} that have something to check on this node. */
   List<String> checks() {
     List<String> checks = new ArrayList<>(List.of("arrays", "smart", "system_space", "workloads"));
-    on(Layer.Drbd.class)
-        .findAny()
-        .ifPresent(_ -> checks.addAll(List.of("split_brains", "hung_disks")));
-    on(Layer.ThinPool.class).findAny().ifPresent(_ -> checks.add("pools"));
+    on(Drbd.class).findAny().ifPresent(_ -> checks.addAll(List.of("split_brains", "hung_disks")));
+    on(ThinPool.class).findAny().ifPresent(_ -> checks.add("pools"));
     on(Timer.class).findAny().ifPresent(_ -> checks.add("timers"));
     cluster.backup().ifPresent(_ -> checks.add("backups"));
     if (members().contains(node)) {
       checks.addAll(List.of("membership", "bans", "takeovers", "standbys"));
-    } else if (on(Layer.Top.class).flatMap(this::standby).findAny().isPresent()) {
+    } else if (on(TopLayer.class).flatMap(this::standby).findAny().isPresent()) {
       checks.add("changes");
     }
     if (!alerts().isEmpty()) {
@@ -110,15 +111,14 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
     return cluster.bottomUp().stream()
         .filter(
             layer ->
-                layer instanceof Layer.Drbd resource
-                    && cluster.failover(resource) == Failover.AUTOMATIC)
+                layer instanceof Drbd resource && cluster.failover(resource) == Failover.AUTOMATIC)
         .flatMap(layer -> cluster.nodesOf(layer).stream())
         .distinct()
         .toList();
   }
 
   /** The arguments of the script's {@code select_resource}. */
-  private List<String> resource(Layer.Drbd resource) {
+  private List<String> resource(Drbd resource) {
     List<NodeName> peers =
         cluster.nodesOf(resource).stream()
             .filter(other -> cluster.replicates(resource, node, other))
@@ -151,7 +151,7 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
             == 1;
   }
 
-  private String mode(Layer.Drbd resource) {
+  private String mode(Drbd resource) {
     if (resource.pair().isPresent()) {
       return "stacked";
     }
@@ -165,7 +165,7 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
   }
 
   /** The first end of a stacked resource is its pair. */
-  private boolean isFirst(Layer.Drbd resource) {
+  private boolean isFirst(Drbd resource) {
     return resource
         .pair()
         .map(pair -> cluster.nodesOf(cluster.layer(pair.lower())).contains(node))
@@ -173,7 +173,7 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
   }
 
   /** The arguments of the script's {@code check_pool}. */
-  private List<String> pool(Layer.ThinPool pool) {
+  private List<String> pool(ThinPool pool) {
     String path =
         DeviceNames.mapped(new LayerName(cluster.below(pool, node).text()), pool.name()).text();
     int percent =
@@ -188,7 +188,7 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
    * The arguments of the script's {@code check_workload}; none for a timer, or a layer that yields,
    * and so stops at times.
    */
-  private Stream<List<String>> workload(Layer.Top layer) {
+  private Stream<List<String>> workload(TopLayer layer) {
     if (layer instanceof Timer
         || cluster.downFrom(layer).stream().anyMatch(each -> cluster.yieldsTo(each).isPresent())) {
       return Stream.empty();
@@ -211,7 +211,7 @@ record WatcherSettings(Cluster cluster, Notify receivers, NodeName node, Engines
   }
 
   /** The arguments of the script's {@code check_standby} and {@code check_change}. */
-  private Stream<List<String>> standby(Layer.Top layer) {
+  private Stream<List<String>> standby(TopLayer layer) {
     return cluster.mobility(layer).resource().stream()
         .filter(resource -> cluster.nodesOf(resource).size() > 1)
         .flatMap(

@@ -10,9 +10,17 @@ import io.cairn.engine.readiness.Monitored;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
+import io.cairn.graph.Guest;
 import io.cairn.graph.GuestNic;
-import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
+import io.cairn.graph.LvmLayer;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.node.Network;
@@ -60,13 +68,13 @@ record AgentSettings(Members members, NodeName node, Engines engines, NodeFacts 
   }
 
   private String text() {
-    List<Layer.Drbd> resources = members.resources();
+    List<Drbd> resources = members.resources();
     return "# shellcheck disable=SC2034\n"
         + Script.resource(AgentSettings.class, "settings.sh")
             .withShell(
                 "resources",
                 words(
-                    resources.stream().map(Layer.Drbd::name),
+                    resources.stream().map(Drbd::name),
                     installed().variable("resources"),
                     omitted()::hasResource))
             .withShell("settled", Timing.of(members).settled())
@@ -99,7 +107,7 @@ record AgentSettings(Members members, NodeName node, Engines engines, NodeFacts 
         + new Failback(members).setting();
   }
 
-  private String networks(Layer.Drbd resource) {
+  private String networks(Drbd resource) {
     String name = resource.name().text();
     boolean isKept = hasClients(omitted());
     // as in [r0, interfaces, eth0, addresses, 10.1.0.1, ;;]
@@ -130,27 +138,27 @@ record AgentSettings(Members members, NodeName node, Engines engines, NodeFacts 
         InstalledUnit.Kind.ADDRESS, InstalledUnit.Kind.CONTAINER, InstalledUnit.Kind.VM);
   }
 
-  private Stream<IpAddress> pinged(Layer.Drbd resource) {
+  private Stream<IpAddress> pinged(Drbd resource) {
     return clientNetworks(resource).flatMap(each -> each.ping().or(each::gateway).stream());
   }
 
   /** The networks of the resource's floating IPs, containers and VMs. */
-  private Stream<Network> clientNetworks(Layer.Drbd resource) {
+  private Stream<Network> clientNetworks(Drbd resource) {
     Cluster cluster = members.cluster();
     return cluster.upFrom(resource).stream()
         .flatMap(
             layer ->
                 switch (layer) {
-                  case Layer.Address address -> address.sites().networkOn(node).stream();
-                  case Layer.Guest guest -> guest.nics().stream().map(GuestNic::network);
-                  case Layer.Existing _,
-                      Layer.Partition _,
-                      Layer.Raid _,
+                  case Vip address -> address.sites().networkOn(node).stream();
+                  case Guest guest -> guest.nics().stream().map(GuestNic::network);
+                  case ExistingLayer _,
+                      Partition _,
+                      Raid _,
                       Luks _,
-                      Layer.Lvm _,
-                      Layer.Drbd _,
-                      Layer.FileSystem _,
-                      Layer.Top _ ->
+                      LvmLayer _,
+                      Drbd _,
+                      FileSystem _,
+                      TopLayer _ ->
                       Stream.empty();
                 })
         .map(cluster::network)

@@ -1,7 +1,7 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;
-import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,37 +20,37 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
   private static final String NODE_CLONE = CibElement.OURS_FIXED + "nodes";
 
   /** The attribute of a node whose replica is banned, because its peer has newer writes. */
-  static String behind(Layer.Drbd resource) {
+  static String behind(Drbd resource) {
     return "cairn-behind-" + resource.name();
   }
 
-  static String replica(Layer.Drbd resource) {
+  static String replica(Drbd resource) {
     return "cairn-replica-" + resource.name();
   }
 
-  static String trouble(Layer.Drbd resource) {
+  static String trouble(Drbd resource) {
     return "cairn-trouble-" + resource.name();
   }
 
-  static String avoid(Layer.Drbd resource) {
+  static String avoid(Drbd resource) {
     return "cairn-avoid-" + resource.name();
   }
 
-  static String failback(Layer.Drbd resource) {
+  static String failback(Drbd resource) {
     return "cairn-failback-" + resource.name();
   }
 
   /** The attribute of a banned node from which {@code cairn failover} has taken the resource. */
-  static String overruled(Layer.Drbd resource) {
+  static String overruled(Drbd resource) {
     return "cairn-overruled-" + resource.name();
   }
 
-  static String id(Layer.Drbd resource) {
+  static String id(Drbd resource) {
     return CibElement.OURS + resource.name();
   }
 
   /** The resource that Pacemaker places; a clone for a dual-primary resource. */
-  static String placed(Layer.Drbd resource) {
+  static String placed(Drbd resource) {
     return resource.isShared() ? id(resource) + "-both" : id(resource);
   }
 
@@ -93,14 +93,14 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
     boolean freezes =
         members.witness().isPresent()
             || members.nodes().size() > 2
-            || members.resources().stream().anyMatch(Layer.Drbd::isShared);
+            || members.resources().stream().anyMatch(Drbd::isShared);
     return freezes ? Optional.of("freeze") : Optional.empty();
   }
 
   private List<CibElement> stacks() {
     List<CibElement> all = new ArrayList<>();
     List<String> ranking = omitted.ranking(members.resources());
-    for (Layer.Drbd resource : members.resources()) {
+    for (Drbd resource : members.resources()) {
       CibElement stack = stack(resource, ranking.size() - ranking.indexOf(id(resource)));
       all.add(
           resource.isShared()
@@ -113,7 +113,7 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
     return all;
   }
 
-  private CibElement stack(Layer.Drbd resource, int priority) {
+  private CibElement stack(Drbd resource, int priority) {
     String id = id(resource);
     return CibElement.of(
             "primitive", "id", id, "class", "ocf", "provider", "cairn", "type", "stack")
@@ -164,7 +164,7 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
 
   private List<CibElement> constraints() {
     List<CibElement> all = new ArrayList<>();
-    for (Layer.Drbd resource : members.resources()) {
+    for (Drbd resource : members.resources()) {
       String id = placed(resource);
       List<NodeName> having = members.cluster().nodesOf(resource);
       if (!resource.isShared()) {
@@ -195,7 +195,7 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
     return all;
   }
 
-  private DrbdGroup group(Layer.Drbd resource) {
+  private DrbdGroup group(Drbd resource) {
     return members.cluster().groupOf(resource);
   }
 
@@ -203,10 +203,10 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
    * Every member of a group has the bans of all. Colocation alone would promote the first member on
    * a node where a later one must not run.
    */
-  private List<CibElement> bans(Layer.Drbd resource) {
+  private List<CibElement> bans(Drbd resource) {
     String id = placed(resource);
     List<CibElement> all = new ArrayList<>();
-    for (Layer.Drbd member : group(resource).members()) {
+    for (Drbd member : group(resource).members()) {
       String of = member.equals(resource) ? "" : "-" + member.name();
       all.add(rule(id, "current" + of, "-INFINITY", new Test(behind(member), "eq", "yes")));
       all.add(rule(id, "usable" + of, "-INFINITY", new Test(replica(member), "eq", "unusable")));
@@ -215,7 +215,7 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
   }
 
   /** The resource runs only where the other one runs, starts after it, and stops before it. */
-  private static List<CibElement> follows(Layer.Drbd resource, Layer.Drbd first) {
+  private static List<CibElement> follows(Drbd resource, Drbd first) {
     String id = id(resource);
     return List.of(
         CibElement.of(
@@ -241,10 +241,10 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
   }
 
   /** A node earns a bonus only if it does for all members, whose scores and stickiness add up. */
-  private List<CibElement> preferences(Layer.Drbd resource, NodeName preferred) {
+  private List<CibElement> preferences(Drbd resource, NodeName preferred) {
     String id = id(resource);
     List<CibElement> all = new ArrayList<>();
-    List<Layer.Drbd> group = group(resource).members();
+    List<Drbd> group = group(resource).members();
     all.add(CibElement.location(id, "prefer", preferred, "50"));
     // a bonus for the other nodes: a negative score would keep the resource off the only node that
     // can run it

@@ -6,7 +6,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.shell.Script;
 import java.util.Optional;
 
@@ -18,7 +18,7 @@ public final class CibRemoval {
   private CibRemoval() {}
 
   /** Runs after the resource is gone from its nodes; empty if no running Pacemaker has it. */
-  public static Optional<Step> of(Layer.Drbd resource, Context context) {
+  public static Optional<Step> of(Drbd resource, Context context) {
     return PacemakerOperations.running(context).stream()
         .filter(
             node ->
@@ -39,7 +39,7 @@ public final class CibRemoval {
                     .build());
   }
 
-  private static String script(Layer.Drbd resource) {
+  private static String script(Drbd resource) {
     return Script.resource(CibRemoval.class, "cib-removal.sh")
         .withoutFinalNewline()
         .withShell("id", Cib.id(resource))

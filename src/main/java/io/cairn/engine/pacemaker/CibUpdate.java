@@ -10,6 +10,7 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
@@ -70,7 +71,7 @@ record CibUpdate(Context context, Members members, boolean dropsWatchdogTimeout)
     // from the end: a resource cannot be deleted while a constraint names it
     List<String> obsolete =
         there.reversed().keySet().stream().filter(id -> !wanted.containsKey(id)).toList();
-    List<Layer.Drbd> returning = failingBack();
+    List<Drbd> returning = failingBack();
     Step.Builder step =
         Step.node("pacemaker", "tell", node)
             .says(
@@ -110,7 +111,7 @@ record CibUpdate(Context context, Members members, boolean dropsWatchdogTimeout)
   }
 
   /** The resources that {@code failback} takes away from the node on which they run. */
-  private List<Layer.Drbd> failingBack() {
+  private List<Drbd> failingBack() {
     return members.resources().stream()
         .filter(resource -> context.cluster().policy().failback() && !resource.isShared())
         .filter(
@@ -124,8 +125,7 @@ record CibUpdate(Context context, Members members, boolean dropsWatchdogTimeout)
    * The IDs of the announced resources, and of Cairn's fence devices and agents, which serve no
    * client.
    */
-  private static List<String> interruptible(
-      List<Layer.Drbd> announced, CibElement... configurations) {
+  private static List<String> interruptible(List<Drbd> announced, CibElement... configurations) {
     return Stream.concat(
             announced.stream().map(Cib::id),
             Stream.of(configurations)

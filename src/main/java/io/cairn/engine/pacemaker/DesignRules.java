@@ -3,7 +3,7 @@ package io.cairn.engine.pacemaker;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.DrbdOptions;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ record DesignRules(Members members) {
     return findings;
   }
 
-  private Optional<Finding> asynchronous(Layer.Drbd resource) {
+  private Optional<Finding> asynchronous(Drbd resource) {
     List<NodeName> nodes = members.cluster().nodesOf(resource);
     DrbdOptions.Protocol protocol =
         resource.options().protocol().between(nodes.getFirst(), nodes.getLast());

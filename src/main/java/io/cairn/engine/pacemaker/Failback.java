@@ -11,6 +11,7 @@ import io.cairn.engine.fact.AdminState;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
@@ -30,7 +31,7 @@ record Failback(Members members) {
   /**
    * The first member of a group decides for all: it stays primary until the others have stopped.
    */
-  List<Layer.Drbd> resources() {
+  List<Drbd> resources() {
     Cluster cluster = members.cluster();
     return members.resources().stream()
         .filter(resource -> cluster.policy().failback() && !resource.isShared())
@@ -52,7 +53,7 @@ record Failback(Members members) {
       return Optional.empty();
     }
     StringBuilder text = new StringBuilder("case $1 in\n");
-    for (Layer.Drbd resource : resources()) {
+    for (Drbd resource : resources()) {
       text.append(label(resource));
       Stream.concat(
               kept(resource, node, facts),
@@ -69,7 +70,7 @@ record Failback(Members members) {
                 .text()));
   }
 
-  private static String label(Layer.Drbd resource) {
+  private static String label(Drbd resource) {
     return "    " + resource.name() + ")\n";
   }
 
@@ -79,7 +80,7 @@ record Failback(Members members) {
   }
 
   /** One check may cover several layers, so all installed checks stay while a layer is omitted. */
-  private Stream<String> kept(Layer.Drbd resource, NodeName node, NodeFacts facts) {
+  private Stream<String> kept(Drbd resource, NodeName node, NodeFacts facts) {
     OmittedLayers omitted = OmittedLayers.on(node, members.cluster(), facts);
     if (members.cluster().groupOf(resource).members().stream()
         .allMatch(member -> omitted.over(member.name().text()).units().isEmpty())) {
@@ -92,7 +93,7 @@ record Failback(Members members) {
         .takeWhile(text -> text.startsWith(CHECK));
   }
 
-  List<FailbackCheck> checks(Layer.Drbd resource, NodeName node, Engines engines) {
+  List<FailbackCheck> checks(Drbd resource, NodeName node, Engines engines) {
     Cluster cluster = members.cluster();
     List<Layer> moving =
         cluster.groupOf(resource).members().stream()
@@ -128,7 +129,7 @@ record Failback(Members members) {
    * The resource for which that node is still comparing itself with its peer: a move may follow at
    * any moment.
    */
-  Optional<Layer.Drbd> pending(NodeName node, PacemakerFacts seen) {
+  Optional<Drbd> pending(NodeName node, PacemakerFacts seen) {
     return resources().stream()
         .filter(resource -> members.preferred(resource).equals(node))
         .filter(
@@ -152,7 +153,7 @@ record Failback(Members members) {
         .map(resource -> withheld(resource, members.preferred(resource)));
   }
 
-  private static Finding withheld(Layer.Drbd resource, NodeName node) {
+  private static Finding withheld(Drbd resource, NodeName node) {
     return Finding.note(Code.HA_FAILBACK_WITHHELD)
         .at(Location.on(node, resource.name()))
         .saw("the preferred node differs from the active one", "")

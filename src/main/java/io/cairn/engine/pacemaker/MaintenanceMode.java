@@ -8,6 +8,7 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.step.Subject;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ public final class MaintenanceMode {
   private MaintenanceMode() {}
 
   /** The resources that these steps may interrupt. */
-  public static List<Layer.Drbd> touchedBy(List<Step> steps, Context context) {
+  public static List<Drbd> touchedBy(List<Step> steps, Context context) {
     List<Step> disruptive = steps.stream().filter(MaintenanceMode::mayInterrupt).toList();
     return Members.of(context.cluster()).map(Members::resources).orElse(List.of()).stream()
         .filter(resource -> disruptive.stream().anyMatch(step -> touches(step, resource, context)))
@@ -34,7 +35,7 @@ public final class MaintenanceMode {
             && step.needs().contains(Condition.unmonitored(name)));
   }
 
-  private static boolean touches(Step step, Layer.Drbd resource, Context context) {
+  private static boolean touches(Step step, Drbd resource, Context context) {
     Cluster cluster = context.cluster();
     boolean isOnItsNode =
         cluster.nodesOf(resource).contains(step.node()) && !context.isInStandby(step.node());
@@ -51,7 +52,7 @@ public final class MaintenanceMode {
   }
 
   /** The steps that put the resources into maintenance mode, until Cairn releases the nodes. */
-  public static List<Step> begin(List<Layer.Drbd> resources, Context context) {
+  public static List<Step> begin(List<Drbd> resources, Context context) {
     List<String> argv = new ArrayList<>(List.of("sh", Scripts.HOLD, "hold"));
     resources.forEach(resource -> argv.add(Cib.id(resource)));
     String names =

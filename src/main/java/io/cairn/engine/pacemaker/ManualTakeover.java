@@ -5,7 +5,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Failover;
 import io.cairn.shell.Script;
@@ -30,7 +30,7 @@ public record ManualTakeover(Context context, NodeName survivor) {
   }
 
   /** Whether Pacemaker on the survivor decides about the resource. */
-  public boolean manages(Layer.Drbd resource) {
+  public boolean manages(Drbd resource) {
     return isMember() && context.cluster().failover(resource) == Failover.AUTOMATIC;
   }
 
@@ -58,7 +58,7 @@ public record ManualTakeover(Context context, NodeName survivor) {
   }
 
   /** Whether the survivor is banned, because its peer has newer writes. */
-  public boolean isBanned(Layer.Drbd resource) {
+  public boolean isBanned(Drbd resource) {
     return manages(resource)
         && PacemakerOperations.seen(survivor, context).orElseThrow().isBehind(survivor, resource);
   }
@@ -70,10 +70,7 @@ public record ManualTakeover(Context context, NodeName survivor) {
    * @param mayLoseData whether the operator has accepted data loss for a resource
    */
   public List<Step> steps(
-      List<NodeName> dead,
-      List<Layer.Drbd> resources,
-      List<Layer.Drbd> promoted,
-      Predicate<Layer.Drbd> mayLoseData) {
+      List<NodeName> dead, List<Drbd> resources, List<Drbd> promoted, Predicate<Drbd> mayLoseData) {
     List<NodeName> fenced = dead.stream().distinct().filter(members()::contains).toList();
     if (!isMember() || fenced.isEmpty()) {
       return List.of();
@@ -110,7 +107,7 @@ public record ManualTakeover(Context context, NodeName survivor) {
    * Checks the ban itself, since the survey cannot see it while Pacemaker is down. For the value
    * {@code operator}, see judge_replica.
    */
-  private Command vouch(Layer.Drbd resource, boolean mayLoseData) {
+  private Command vouch(Drbd resource, boolean mayLoseData) {
     String ban =
         "crm_attribute --node %s --name %s --lifetime forever"
             .formatted(survivor, Cib.behind(resource));
@@ -134,7 +131,7 @@ public record ManualTakeover(Context context, NodeName survivor) {
   }
 
   /** The CIB's copy of the {@link WitnessBlock}; the node agent deletes it with the ban. */
-  private static Command recordOverruled(Layer.Drbd resource, NodeName dead) {
+  private static Command recordOverruled(Drbd resource, NodeName dead) {
     return Command.script(
         "crm_attribute --node %s --name %s --update yes --lifetime forever"
             .formatted(dead, Cib.overruled(resource)));
@@ -144,7 +141,7 @@ public record ManualTakeover(Context context, NodeName survivor) {
    * Follows a promotion: DRBD calls no handler if it counts the peer as outdated already
    * (drbd_nl.c, drbd_set_role).
    */
-  public List<Step> ban(Layer.Drbd resource) {
+  public List<Step> ban(Drbd resource) {
     return manages(resource)
         ? List.of(
             Step.layer(resource.name(), "ban-peer", survivor)
@@ -156,7 +153,7 @@ public record ManualTakeover(Context context, NodeName survivor) {
   }
 
   /** Bans the peer, as the fence-peer handler does before DRBD writes alone. */
-  public List<Command> banPeer(Layer.Drbd resource) {
+  public List<Command> banPeer(Drbd resource) {
     return context.cluster().nodesOf(resource).stream()
         .filter(peer -> manages(resource) && !peer.equals(survivor))
         .map(

@@ -1,7 +1,7 @@
 package io.cairn.engine.pacemaker;
 
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.node.Network;
@@ -25,16 +25,16 @@ record Members(Cluster cluster) {
   /**
    * In the order of the file. A stacked resource with a third replica follows its lower resource.
    */
-  List<Layer.Drbd> resources() {
+  List<Drbd> resources() {
     return cluster.layers().values().stream()
-        .filter(Layer.Drbd.class::isInstance)
-        .map(Layer.Drbd.class::cast)
+        .filter(Drbd.class::isInstance)
+        .map(Drbd.class::cast)
         .filter(resource -> cluster.failover(resource) == Failover.AUTOMATIC)
         .toList();
   }
 
   /** The resources that are stacked on the managed ones. */
-  List<Layer.Drbd> stackedResources() {
+  List<Drbd> stackedResources() {
     return resources().stream().flatMap(lower -> cluster.thirdCopyOf(lower).stream()).toList();
   }
 
@@ -67,7 +67,7 @@ record Members(Cluster cluster) {
         .anyMatch(subnet -> subnet.contains(address) && !subnet.contains(first));
   }
 
-  NodeName preferred(Layer.Drbd resource) {
+  NodeName preferred(Drbd resource) {
     return resource.prefer().orElse(cluster.nodesOf(resource).getFirst());
   }
 

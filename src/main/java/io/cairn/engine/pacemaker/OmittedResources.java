@@ -3,7 +3,7 @@ package io.cairn.engine.pacemaker;
 import io.cairn.engine.Context;
 import io.cairn.engine.KeptEntries;
 import io.cairn.engine.OmittedLayers;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -61,7 +61,7 @@ record OmittedResources(CibElement installed, List<String> ids) {
   }
 
   /** The IDs of these resources and the omitted ones, the most important first. */
-  List<String> ranking(List<Layer.Drbd> declared) {
+  List<String> ranking(List<Drbd> declared) {
     return KeptEntries.merge(
         declared.stream().map(Cib::id).toList(), stacks(installed).toList(), ids::contains);
   }

@@ -6,7 +6,7 @@ import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.engine.DiskState;
 import io.cairn.engine.LayerState;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ record OutageRules(Context context, Members members, NodeName node, PacemakerFac
     return members.resources().stream().flatMap(resource -> stopped(resource).stream()).toList();
   }
 
-  private Optional<Finding> stopped(Layer.Drbd resource) {
+  private Optional<Finding> stopped(Drbd resource) {
     List<LayerState> states =
         context.engines().of(resource).states(context).stream()
             .filter(state -> state.layer().equals(resource.name()))
@@ -51,7 +51,7 @@ record OutageRules(Context context, Members members, NodeName node, PacemakerFac
         isStale ? stale(resource, survivor, lost) : waiting(resource, survivor, lost));
   }
 
-  private static Finding stale(Layer.Drbd resource, NodeName survivor, NodeName lost) {
+  private static Finding stale(Drbd resource, NodeName survivor, NodeName lost) {
     return Finding.warning(Code.HA_RUNS_NOWHERE)
         .at(Location.of(resource.name()))
         .saw("the replica on " + survivor + " is stale", "a primary")
@@ -61,7 +61,7 @@ record OutageRules(Context context, Members members, NodeName node, PacemakerFac
                 .formatted(lost, resource.name(), survivor));
   }
 
-  private Finding waiting(Layer.Drbd resource, NodeName survivor, NodeName lost) {
+  private Finding waiting(Drbd resource, NodeName survivor, NodeName lost) {
     return Finding.warning(Code.HA_RUNS_NOWHERE)
         .at(Location.of(resource.name()))
         .saw(cause(resource, survivor, lost), "a primary")
@@ -73,7 +73,7 @@ record OutageRules(Context context, Members members, NodeName node, PacemakerFac
   }
 
   /** Both nodes are up, and neither replica can prove that it is current. */
-  private Optional<Finding> disconnected(Layer.Drbd resource, List<LayerState> states) {
+  private Optional<Finding> disconnected(Drbd resource, List<LayerState> states) {
     if (!states.stream()
         .allMatch(
             state ->
@@ -96,7 +96,7 @@ record OutageRules(Context context, Members members, NodeName node, PacemakerFac
   }
 
   /** No plan may then rebuild the other replica from it. */
-  private boolean isOnlyReplicaBanned(Layer.Drbd resource, List<LayerState> states) {
+  private boolean isOnlyReplicaBanned(Drbd resource, List<LayerState> states) {
     List<LayerState> attached =
         states.stream()
             .filter(
@@ -107,11 +107,11 @@ record OutageRules(Context context, Members members, NodeName node, PacemakerFac
         && !context.mayDestroy(resource);
   }
 
-  private boolean isUnusable(Layer.Drbd resource, NodeName of) {
+  private boolean isUnusable(Drbd resource, NodeName of) {
     return seen.attribute(of, Cib.replica(resource)).equals(Optional.of("unusable"));
   }
 
-  private String cause(Layer.Drbd resource, NodeName survivor, NodeName lost) {
+  private String cause(Drbd resource, NodeName survivor, NodeName lost) {
     if (!seen.hasQuorum()) {
       return node + " has no quorum";
     }

@@ -9,8 +9,8 @@ import io.cairn.engine.NodeState;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.FirewallPorts;
-import io.cairn.graph.Layer;
 import io.cairn.graph.PortPurpose;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
@@ -96,7 +96,7 @@ public final class PacemakerEngine implements NodeLifecycle, Measured {
                       FIRST_PORT + members.links() - 1,
                       members.nodes(),
                       cluster));
-              if (members.resources().stream().anyMatch(Layer.Drbd::isShared)) {
+              if (members.resources().stream().anyMatch(Drbd::isShared)) {
                 openings.add(
                     FirewallPorts.toNodes(
                         PortPurpose.DLM.label(),

@@ -2,7 +2,7 @@ package io.cairn.engine.pacemaker;
 
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;
@@ -151,7 +151,7 @@ record PacemakerFacts(
   }
 
   /** Why the last start of that resource failed here, if it has not run here since. */
-  Optional<String> startFailure(Layer.Drbd resource) {
+  Optional<String> startFailure(Drbd resource) {
     return after("start-failed " + resource.name() + " ").findFirst();
   }
 
@@ -202,12 +202,12 @@ record PacemakerFacts(
   }
 
   /** Whether the CIB marks that node's replica as outdated. */
-  boolean isBehind(NodeName node, Layer.Drbd resource) {
+  boolean isBehind(NodeName node, Drbd resource) {
     return hasPermanentAttribute(node, Cib.behind(resource));
   }
 
   /** Whether that ban follows from {@code cairn failover}. */
-  boolean isOverruled(NodeName node, Layer.Drbd resource) {
+  boolean isOverruled(NodeName node, Drbd resource) {
     return isBehind(node, resource) && hasPermanentAttribute(node, Cib.overruled(resource));
   }
 

@@ -10,7 +10,7 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Failover;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class PacemakerOperations {
     return context.facts(node).map(PacemakerFacts::of);
   }
 
-  static boolean isInSync(Layer.Drbd resource, Context context) {
+  static boolean isInSync(Drbd resource, Context context) {
     return context.engines().of(resource).states(context).stream()
         .filter(state -> state.layer().equals(resource.name()))
         .allMatch(
@@ -120,7 +120,7 @@ public final class PacemakerOperations {
   /**
    * The administrator's constraint with which Pacemaker would undo a move, or stop the resource.
    */
-  public static Optional<Finding> moveObstacle(Layer.Drbd resource, NodeName to, Context context) {
+  public static Optional<Finding> moveObstacle(Drbd resource, NodeName to, Context context) {
     return seen(to, context)
         .filter(PacemakerFacts::decides)
         .flatMap(seen -> new PlacementRules(context, resource, seen).moveObstacle());
@@ -238,6 +238,6 @@ public final class PacemakerOperations {
 
   private static boolean hasShared(Cluster cluster) {
     return cluster.layers().values().stream()
-        .anyMatch(layer -> layer instanceof Layer.Drbd resource && resource.isShared());
+        .anyMatch(layer -> layer instanceof Drbd resource && resource.isShared());
   }
 }

@@ -9,7 +9,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.Health;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.fact.AdminState;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -54,7 +54,7 @@ record PacemakerRules(Context context, Members members) {
     }
     List<Finding> findings = new QuorumRules(members, node, seen, new WitnessBlock(context)).all();
     findings.addAll(new BanRules(members, node, context.facts(node).orElseThrow()).all());
-    for (Layer.Drbd resource : members.resources()) {
+    for (Drbd resource : members.resources()) {
       seen.startFailure(resource).ifPresent(why -> findings.add(startFailed(node, resource, why)));
     }
     if (seen.isAside(node)) {
@@ -91,7 +91,7 @@ record PacemakerRules(Context context, Members members) {
     new WitnessBlock(context).findings().forEach(findings::add);
     new Failback(members).findings(seen).forEach(findings::add);
     seen.failures().forEach(failure -> findings.add(failed(failure, seen.isGivenUp(failure))));
-    for (Layer.Drbd resource : members.resources()) {
+    for (Drbd resource : members.resources()) {
       PlacementRules placement = new PlacementRules(context, resource, seen);
       placement.pinned().ifPresent(findings::add);
       // the other findings name their causes better; during a lease, the node attributes come and
@@ -105,7 +105,7 @@ record PacemakerRules(Context context, Members members) {
     return findings;
   }
 
-  private static boolean hindersTakeover(Finding finding, Layer.Drbd resource) {
+  private static boolean hindersTakeover(Finding finding, Drbd resource) {
     return finding.severity() != Finding.Severity.NOTE
         && (finding.takeover() != Takeover.POSSIBLE || finding.is(Code.HA_RUNS_NOWHERE))
         && finding.location().layer().map(resource.name()::equals).orElse(true);
@@ -210,7 +210,7 @@ record PacemakerRules(Context context, Members members) {
   }
 
   /** Why that node could not take over, as its node agent reports. */
-  private List<Finding> replica(NodeName node, Layer.Drbd resource, PacemakerFacts seen) {
+  private List<Finding> replica(NodeName node, Drbd resource, PacemakerFacts seen) {
     List<Finding> findings = new ArrayList<>();
     boolean reports = seen.has(Cib.NODE_AGENT) && !seen.isAside(node);
     Optional<String> replica = seen.attribute(node, Cib.replica(resource));
@@ -244,7 +244,7 @@ record PacemakerRules(Context context, Members members) {
     return findings;
   }
 
-  private Finding mayNotTakeOver(NodeName node, Layer.Drbd resource, String why) {
+  private Finding mayNotTakeOver(NodeName node, Drbd resource, String why) {
     return Finding.warning(Code.HA_FENCED_REPLICA)
         .at(Location.on(node, resource.name()))
         .saw(why, "two replicas that may take over")
@@ -256,7 +256,7 @@ record PacemakerRules(Context context, Members members) {
                 : "Repair the disk or the connection, and let the resync finish. Do not delete a ban: it keeps stale data from being served.");
   }
 
-  private static Finding startFailed(NodeName node, Layer.Drbd resource, String why) {
+  private static Finding startFailed(NodeName node, Drbd resource, String why) {
     return Finding.warning(Code.HA_START_FAILED)
         .at(Location.on(node, resource.name()))
         .saw(why, "a node that can take over")
@@ -374,7 +374,7 @@ record PacemakerRules(Context context, Members members) {
   private NodeState state(NodeName node, PacemakerFacts seen) {
     List<Finding> findings = on(node);
     Optional<Finding> trouble = trouble(findings);
-    Optional<Layer.Drbd> returning = new Failback(members).pending(node, seen);
+    Optional<Drbd> returning = new Failback(members).pending(node, seen);
     if (trouble.isEmpty() && returning.isPresent()) {
       return new NodeState(
           node,

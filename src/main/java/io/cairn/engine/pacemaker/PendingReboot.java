@@ -5,6 +5,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.engine.readiness.Monitored;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
@@ -41,7 +42,7 @@ record PendingReboot(Context context, Members members) {
 
   /** GFS2 cannot wait, because it needs Corosync to mount. */
   private boolean canWait() {
-    return members.resources().stream().noneMatch(Layer.Drbd::isShared)
+    return members.resources().stream().noneMatch(Drbd::isShared)
         && members.nodes().stream()
             .flatMap(node -> context.facts(node).stream())
             .noneMatch(facts -> PacemakerFacts.of(facts).decides());

@@ -4,7 +4,7 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * The rules for an administrator's own changes to the CIB that keep a resource from changing its
  * node.
  */
-record PlacementRules(Context context, Layer.Drbd resource, PacemakerFacts seen) {
+record PlacementRules(Context context, Drbd resource, PacemakerFacts seen) {
   /**
    * A constraint left by {@code crm_resource --move} or {@code --ban} (Pacemaker,
    * tools/crm_resource_ban.c), or an infinite preference.

@@ -11,7 +11,7 @@ import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ record RollingRestart(Context context, Members members) {
 
   /** DLM stops with Corosync, and the file system with DLM. */
   Optional<Finding> refusal() {
-    return leaveCluster() && members.resources().stream().anyMatch(Layer.Drbd::isShared)
+    return leaveCluster() && members.resources().stream().anyMatch(Drbd::isShared)
         ? Optional.of(
             Finding.error(Code.HA_RESTART_UNDER_GFS2)
                 .at(Location.of(members.cluster().name().text()))

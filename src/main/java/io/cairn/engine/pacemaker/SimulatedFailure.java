@@ -3,7 +3,7 @@ package io.cairn.engine.pacemaker;
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.FailureSimulation;
 import io.cairn.engine.fact.Probe;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,7 +28,7 @@ record SimulatedFailure(NodeName node, Optional<CibElement> result) {
   }
 
   /** The reason why the resource would not survive the failure; empty if it would. */
-  Optional<String> problem(Layer.Drbd resource) {
+  Optional<String> problem(Drbd resource) {
     return problem(Cib.id(resource), resource.name().text());
   }
 
@@ -46,7 +46,7 @@ record SimulatedFailure(NodeName node, Optional<CibElement> result) {
   }
 
   /** True unless the simulation ends with the resource on another node. */
-  boolean strands(Layer.Drbd resource) {
+  boolean strands(Drbd resource) {
     return strands(Cib.id(resource));
   }
 

@@ -2,7 +2,7 @@ package io.cairn.engine.pacemaker;
 
 import io.cairn.engine.step.Command;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.shell.Script;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -51,7 +51,7 @@ final class StackedPairAgent {
   }
 
   /** Runs before Cairn changes anything, since Cairn may make the third node primary. */
-  static List<Command> forget(List<Layer.Drbd> resources, Cluster cluster) {
+  static List<Command> forget(List<Drbd> resources, Cluster cluster) {
     return resources.stream()
         .flatMap(lower -> cluster.thirdCopyOf(lower).stream())
         .map(

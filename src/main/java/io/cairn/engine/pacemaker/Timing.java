@@ -1,6 +1,6 @@
 package io.cairn.engine.pacemaker;
 
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.DrbdOptions;
 import java.time.Duration;
@@ -23,7 +23,7 @@ record Timing(int nodeTimeout, int nodes) {
     return new Timing(Math.toIntExact(timeout.toSeconds()), members.nodes().size());
   }
 
-  private static boolean isWan(Layer.Drbd resource, Members members) {
+  private static boolean isWan(Drbd resource, Members members) {
     List<NodeName> nodes = members.cluster().nodesOf(resource);
     return resource.options().link().between(nodes.getFirst(), nodes.getLast())
         == DrbdOptions.Link.WAN;

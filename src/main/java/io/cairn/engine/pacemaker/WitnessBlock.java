@@ -11,8 +11,8 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.FirewallPorts;
-import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.shell.Script;
@@ -35,7 +35,7 @@ public record WitnessBlock(Context context) {
     return witness().isPresent() ? PacemakerOperations.members(context.cluster()) : List.of();
   }
 
-  private Stream<Layer.Drbd> resources() {
+  private Stream<Drbd> resources() {
     return new Members(context.cluster()).resources().stream();
   }
 
@@ -137,7 +137,7 @@ public record WitnessBlock(Context context) {
   }
 
   /** A resource that the node has lost by a failover, and might start with the witness's vote. */
-  private Optional<Layer.Drbd> atRisk(NodeName node) {
+  private Optional<Drbd> atRisk(NodeName node) {
     return resources()
         .filter(
             resource ->
@@ -150,7 +150,7 @@ public record WitnessBlock(Context context) {
         .findFirst();
   }
 
-  private boolean trustsItself(NodeName node, Layer.Drbd resource) {
+  private boolean trustsItself(NodeName node, Drbd resource) {
     return context.engines().of(resource).states(context).stream()
         .filter(state -> state.layer().equals(resource.name()) && state.node().equals(node))
         .flatMap(state -> state.replica().stream())
@@ -158,7 +158,7 @@ public record WitnessBlock(Context context) {
   }
 
   /** Whether the node was overruled, and still counts its own replica as the newer one. */
-  public boolean contradicts(NodeName node, Layer.Drbd resource) {
+  public boolean contradicts(NodeName node, Drbd resource) {
     return blocks(node)
         && PacemakerOperations.seen(node, context)
             .filter(
@@ -178,7 +178,7 @@ public record WitnessBlock(Context context) {
         .flatMap(node -> atRisk(node).map(resource -> missing(node, resource)).stream());
   }
 
-  private Finding missing(NodeName node, Layer.Drbd resource) {
+  private Finding missing(NodeName node, Drbd resource) {
     NodeName peer = nodes().stream().filter(each -> !each.equals(node)).findFirst().orElseThrow();
     return Finding.warning(Code.HA_OVERRULED_NODE)
         .at(Location.on(node, resource.name()))

@@ -4,12 +4,12 @@ import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerSizes;
 import io.cairn.engine.Resizing;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Raid;
 import io.cairn.graph.name.LayerName;
 import java.util.List;
 import java.util.Optional;
 
-record ArrayGuide(Layer.Raid layer, Cluster cluster) implements LayerGuide {
+record ArrayGuide(Raid layer, Cluster cluster) implements LayerGuide {
   @Override
   public List<String> size(LayerSizes measure) {
     int members = cluster.allBelow(layer, measure.node()).size();

@@ -6,7 +6,7 @@ import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.fact.NodeFacts;
-import io.cairn.graph.Layer;
+import io.cairn.graph.ExistingLayer;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The checks of an array with {@code existing: true} on one node. */
-record ExistingArrayRules(Layer.Existing layer, NodeName node, NodeFacts facts, Context context) {
+record ExistingArrayRules(ExistingLayer layer, NodeName node, NodeFacts facts, Context context) {
   List<Finding> findings(MdArray array) {
     return Stream.of(
             differs(array),

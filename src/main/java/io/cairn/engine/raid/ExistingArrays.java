@@ -7,7 +7,7 @@ import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.ExistingLayer;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.ExistingDevice;
@@ -38,7 +38,7 @@ public final class ExistingArrays extends ExistingEngine {
         .on(node, cluster).stream().anyMatch(layer -> isAt(layer, path, facts));
   }
 
-  private static boolean isAt(Layer.Existing layer, String path, NodeFacts facts) {
+  private static boolean isAt(ExistingLayer layer, String path, NodeFacts facts) {
     DevicePath declared = ExistingDevice.Array.path(layer.name());
     return facts
         .blocks()
@@ -49,8 +49,7 @@ public final class ExistingArrays extends ExistingEngine {
   }
 
   @Override
-  protected LayerState state(
-      Layer.Existing layer, NodeName node, NodeFacts facts, Context context) {
+  protected LayerState state(ExistingLayer layer, NodeName node, NodeFacts facts, Context context) {
     ExistingArrayRules rules = new ExistingArrayRules(layer, node, facts, context);
     Optional<String> unknown = RaidFacts.why(facts.reply(RaidProbes.ARRAYS));
     if (unknown.isPresent()) {

@@ -5,7 +5,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.BlockDevices.Device;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.LayerTraits;
 import io.cairn.graph.Neighbors;
 import io.cairn.graph.storage.RaidLevel;
@@ -66,7 +66,7 @@ final class GrowthRules {
   private static Finding sectors(RaidView view, Context context, RaidView.Member member, Size has) {
     String above =
         context.cluster().upFrom(view.layer()).stream()
-            .filter(Layer.FileSystem.class::isInstance)
+            .filter(FileSystem.class::isInstance)
             .map(upper -> upper.name() + " (" + upper.type() + ")")
             .collect(Collectors.joining(", "));
     return (isNew(member)

@@ -11,7 +11,7 @@ import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Raid;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ record MemberReplacement(RaidView view, Context context) {
     return view.array().filter(array -> fresh(array).size() == array.missing()).isPresent();
   }
 
-  static Condition rebuilt(Layer.Raid layer, NodeName node) {
+  static Condition rebuilt(Raid layer, NodeName node) {
     return LayerCondition.REBUILT.of(layer.name(), node);
   }
 

@@ -9,7 +9,7 @@ import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Raid;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.RaidLevel;
 import io.cairn.shell.Shell;
@@ -60,7 +60,7 @@ record MirrorExtension(RaidView view, Context context, MdArray array, List<RaidV
     return Optional.of(new MirrorExtension(view, context, array, fresh));
   }
 
-  static Condition copied(Layer.Raid layer, NodeName node) {
+  static Condition copied(Raid layer, NodeName node) {
     return LayerCondition.MIRROR_EXTENDED.of(layer.name(), node);
   }
 

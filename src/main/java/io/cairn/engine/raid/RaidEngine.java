@@ -13,6 +13,7 @@ import io.cairn.engine.step.Step;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Raid;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
@@ -31,13 +32,13 @@ public final class RaidEngine implements BlockProvider {
 
   @Override
   public boolean owns(Layer layer) {
-    return layer instanceof Layer.Raid;
+    return layer instanceof Raid;
   }
 
   @Override
   public Requirements requirements(Layer layer, Cluster cluster) {
     String module =
-        switch (((Layer.Raid) layer).level()) {
+        switch (((Raid) layer).level()) {
           case RAID1 -> "raid1";
           case RAID10 -> "raid10";
           case RAID5, RAID6 -> "raid456";
@@ -47,7 +48,7 @@ public final class RaidEngine implements BlockProvider {
 
   @Override
   public LayerGuide guide(Layer layer, Cluster cluster) {
-    return new ArrayGuide((Layer.Raid) layer, cluster);
+    return new ArrayGuide((Raid) layer, cluster);
   }
 
   @Override
@@ -93,8 +94,8 @@ public final class RaidEngine implements BlockProvider {
   public Optional<Size> sizeGrown(Layer layer, NodeName node, Context context) {
     return context
         .facts(node)
-        .filter(_ -> layer instanceof Layer.Raid)
-        .map(facts -> RaidView.of((Layer.Raid) layer, node, context, RaidFacts.of(facts)))
+        .filter(_ -> layer instanceof Raid)
+        .map(facts -> RaidView.of((Raid) layer, node, context, RaidFacts.of(facts)))
         .flatMap(view -> new ArrayGrowth(view, context).grown())
         .or(() -> size(layer, node, context));
   }
@@ -103,7 +104,7 @@ public final class RaidEngine implements BlockProvider {
     List<Below.Backing> members = context.cluster().allBelow(layer, node);
     List<Size> sizes =
         members.stream().flatMap(member -> context.size(member, node).stream()).toList();
-    return layer instanceof Layer.Raid raid && sizes.size() == members.size()
+    return layer instanceof Raid raid && sizes.size() == members.size()
         ? Optional.of(ArrayCapacity.atLeast(raid.level(), sizes))
         : Optional.empty();
   }

@@ -5,6 +5,7 @@ import io.cairn.engine.step.BlankDevice;
 import io.cairn.engine.step.CreationMarker;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Raid;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
@@ -24,7 +25,7 @@ final class RaidProbes {
    * The marker that exists while an array is being created; members with superblocks were never
    * used meanwhile.
    */
-  static String making(Layer.Raid array) {
+  static String making(Raid array) {
     return "/var/lib/cairn/raid/" + array.name() + ".making";
   }
 
@@ -32,7 +33,7 @@ final class RaidProbes {
    * The marker that exists while members are wiped; their content without a signature is no user
    * data.
    */
-  static CreationMarker wiping(Layer.Raid array) {
+  static CreationMarker wiping(Raid array) {
     return new CreationMarker("/var/lib/cairn/raid/" + array.name() + ".wiping");
   }
 
@@ -52,7 +53,7 @@ final class RaidProbes {
   }
 
   static List<Probe> of(Cluster cluster, NodeName node) {
-    List<Layer.Raid> arrays = on(cluster, node);
+    List<Raid> arrays = on(cluster, node);
     if (arrays.isEmpty()) {
       return List.of();
     }
@@ -66,11 +67,11 @@ final class RaidProbes {
     probes.add(new Probe(MEMBERS, membersScript(paths)));
     probes.add(Probe.file(CONFIG));
     probes.addAll(DegradedStart.probes());
-    for (Layer.Raid array : arrays) {
+    for (Raid array : arrays) {
       probes.add(Probe.file(making(array)));
       probes.add(wiping(array).probe());
     }
-    for (Layer.Raid array : arrays) {
+    for (Raid array : arrays) {
       cluster.allBelow(array, node).stream()
           .filter(backing -> BlankDevice.isToBeProven(backing, cluster))
           .forEach(backing -> probes.add(BlankDevice.probe(Probe.path(backing, node, cluster))));
@@ -97,24 +98,21 @@ final class RaidProbes {
   }
 
   /** The paths at which the members are probed, in file order. */
-  static List<String> paths(Layer.Raid array, NodeName node, Cluster cluster) {
+  static List<String> paths(Raid array, NodeName node, Cluster cluster) {
     return cluster.allBelow(array, node).stream()
         .map(backing -> Probe.path(backing, node, cluster))
         .toList();
   }
 
-  static List<Layer.Raid> on(Cluster cluster, NodeName node) {
+  static List<Raid> on(Cluster cluster, NodeName node) {
     return only(cluster.bottomUpOn(node));
   }
 
-  static List<Layer.Raid> all(Cluster cluster) {
+  static List<Raid> all(Cluster cluster) {
     return only(cluster.bottomUp());
   }
 
-  private static List<Layer.Raid> only(List<Layer> layers) {
-    return layers.stream()
-        .filter(Layer.Raid.class::isInstance)
-        .map(Layer.Raid.class::cast)
-        .toList();
+  private static List<Raid> only(List<Layer> layers) {
+    return layers.stream().filter(Raid.class::isInstance).map(Raid.class::cast).toList();
   }
 }

@@ -10,7 +10,7 @@ import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Raid;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -63,7 +63,7 @@ final class RaidRemoval {
 
   /** Whether all arrays of the node are removed; one of them also removes their shared files. */
   private boolean isLast() {
-    List<Layer.Raid> all = RaidProbes.on(context.cluster(), view.node());
+    List<Raid> all = RaidProbes.on(context.cluster(), view.node());
     return all.getFirst().equals(view.layer())
         && all.stream().allMatch(context::mayDestroy)
         && listed().allMatch(line -> all.stream().map(RaidRemoval::begin).anyMatch(line::equals));
@@ -76,7 +76,7 @@ final class RaidRemoval {
         .filter(line -> line.startsWith(new ManagedFile.Content.Block("array ", "").begin()));
   }
 
-  private static String begin(Layer.Raid array) {
+  private static String begin(Raid array) {
     return new ManagedFile.Content.Block("array " + array.name(), "").begin();
   }
 

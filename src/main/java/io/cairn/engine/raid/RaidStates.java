@@ -6,7 +6,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.LayerState.Sync;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Raid;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** The status of an array on each node. */
-record RaidStates(Layer.Raid layer, Context context) {
+record RaidStates(Raid layer, Context context) {
 
   List<LayerState> all() {
     return context.cluster().nodesOf(layer).stream().map(this::on).toList();

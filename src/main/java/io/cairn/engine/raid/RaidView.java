@@ -6,7 +6,7 @@ import io.cairn.engine.fact.DeviceNames;
 import io.cairn.engine.step.BlankDevice;
 import io.cairn.engine.step.Guard;
 import io.cairn.graph.Below;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Raid;
 import io.cairn.graph.name.ArrayName;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
@@ -18,7 +18,7 @@ import java.util.Set;
 
 /** One array on one node, as declared and as observed. */
 record RaidView(
-    Layer.Raid layer, NodeName node, RaidFacts facts, List<Member> members, DevicePath device) {
+    Raid layer, NodeName node, RaidFacts facts, List<Member> members, DevicePath device) {
   RaidView {
     members = List.copyOf(members);
   }
@@ -47,7 +47,7 @@ record RaidView(
     }
   }
 
-  static RaidView of(Layer.Raid layer, NodeName node, Context context, RaidFacts facts) {
+  static RaidView of(Raid layer, NodeName node, Context context, RaidFacts facts) {
     List<Member> members = new ArrayList<>();
     for (Below.Backing backing : context.cluster().allBelow(layer, node)) {
       DevicePath path = context.device(backing, node);

@@ -10,7 +10,7 @@ import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Raid;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.RaidLevel;
 import io.cairn.graph.unit.Size;
@@ -61,7 +61,7 @@ record Reshape(RaidView view, Context context, MdArray array, List<RaidView.Memb
         : Optional.empty();
   }
 
-  static Condition reshaped(Layer.Raid layer, NodeName node) {
+  static Condition reshaped(Raid layer, NodeName node) {
     return LayerCondition.RESHAPED.of(layer.name(), node);
   }
 

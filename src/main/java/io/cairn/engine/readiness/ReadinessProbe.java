@@ -3,8 +3,8 @@ package io.cairn.engine.readiness;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
 import io.cairn.graph.Readiness;
+import io.cairn.graph.TopLayer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.Endpoint;
 import io.cairn.graph.net.IpAddress;
@@ -126,13 +126,13 @@ public final class ReadinessProbe {
    * Shell for a step that waits until the test succeeds, and fails with its last reason. The time
    * in which the server reports that it is starting does not count, up to an hour.
    */
-  public static String await(Layer.Top layer, String test) {
+  public static String await(TopLayer layer, String test) {
     long declared = layer.ready().map(ready -> ready.timeout().toSeconds()).orElse(0L);
     return await(layer, test, Duration.ofSeconds(Math.max(START_TIMEOUT, declared)));
   }
 
-  /** Like {@link #await(Layer.Top, String)}, with that limit for the time without an answer. */
-  public static String await(Layer.Top layer, String test, Duration limit) {
+  /** Like {@link #await(TopLayer, String)}, with that limit for the time without an answer. */
+  public static String await(TopLayer layer, String test, Duration limit) {
     return Script.of(
             """
             IFS=. read -r began _ < /proc/uptime
@@ -157,7 +157,7 @@ public final class ReadinessProbe {
   }
 
   /** The health check that runs the test, for a layer that declares {@code ready}. */
-  public static HealthCheck healthCheck(Layer.Top layer, String test, Cluster cluster) {
+  public static HealthCheck healthCheck(TopLayer layer, String test, Cluster cluster) {
     return new HealthCheck(
         Units.active(layer, cluster).orElseThrow(), test, layer.ready().orElseThrow().timeout());
   }

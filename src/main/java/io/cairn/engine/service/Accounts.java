@@ -5,7 +5,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import java.util.LinkedHashMap;
@@ -21,11 +21,11 @@ import java.util.stream.Stream;
  *
  * @param seen the nodes' replies, those of active nodes first
  */
-record Accounts(Layer.Service layer, Map<NodeName, ServiceFacts> seen) {
+record Accounts(Service layer, Map<NodeName, ServiceFacts> seen) {
   /** Larger than the number of known accounts, so that no two of them ever try the same ID. */
   private static final int STRIDE = 20;
 
-  static Accounts of(Layer.Service layer, Context context) {
+  static Accounts of(Service layer, Context context) {
     Map<NodeName, ServiceFacts> seen = new LinkedHashMap<>();
     Stream.concat(context.activeOn(layer).stream(), context.cluster().nodesOf(layer).stream())
         .distinct()

@@ -4,7 +4,7 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Compares the validity of a service's certificates between its nodes. */
-record Certificates(Layer.Service layer, Context context) {
-  static String probe(Layer.Service layer) {
+record Certificates(Service layer, Context context) {
+  static String probe(Service layer) {
     return Script.resource(Certificates.class, "certificates.sh")
         .withShell("places", Shell.join(Drift.places(layer)))
         .text();

@@ -6,7 +6,7 @@ import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.engine.service.DataPath.Kind;
 import io.cairn.engine.service.DataPath.Place;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;
 import java.util.LinkedHashMap;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Whether a service's data is on the storage that moves with it, by what the nodes report. */
-record DataRules(Layer.Service layer, Context context) {
+record DataRules(Service layer, Context context) {
   private static final int NAMED = 3;
 
   List<Finding> findings() {

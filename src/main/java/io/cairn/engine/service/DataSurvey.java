@@ -5,8 +5,10 @@ import io.cairn.engine.Alerting.Alert;
 import io.cairn.engine.Alerting.Notice;
 import io.cairn.engine.FailbackCheck;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Mobility;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
  * @param moving the mount points that fail over together with the service
  * @param shared the mount points at which all its nodes see the same files
  */
-public record DataSurvey(Layer.Service layer, List<String> moving, List<String> shared) {
+public record DataSurvey(Service layer, List<String> moving, List<String> shared) {
   /** Long enough to change the configuration on one node after the other. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -31,7 +33,7 @@ public record DataSurvey(Layer.Service layer, List<String> moving, List<String> 
   }
 
   /** Empty unless the service is over a file system that fails over. */
-  static Optional<DataSurvey> of(Layer.Service layer, Cluster cluster) {
+  static Optional<DataSurvey> of(Service layer, Cluster cluster) {
     if (!(cluster.mobility(layer) instanceof Mobility.MovesWith(var base))
         || !ServiceUnit.hasMovingData(layer, cluster)) {
       return Optional.empty();
@@ -48,8 +50,8 @@ public record DataSurvey(Layer.Service layer, List<String> moving, List<String> 
 
   private static List<String> mountPoints(Stream<Layer> layers) {
     return layers
-        .filter(Layer.FileSystem.class::isInstance)
-        .map(each -> ((Layer.FileSystem) each).mount())
+        .filter(FileSystem.class::isInstance)
+        .map(each -> ((FileSystem) each).mount())
         .toList();
   }
 

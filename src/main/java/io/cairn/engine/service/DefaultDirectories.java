@@ -4,14 +4,14 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * Compares a service's mount points with the data directories of its packages, without a survey.
  */
-record DefaultDirectories(Layer.Service layer, Cluster cluster) {
+record DefaultDirectories(Service layer, Cluster cluster) {
   Stream<Finding> findings() {
     return DataSurvey.of(layer, cluster).map(DataSurvey::moving).stream()
         .filter(mounts -> !isConfiguredFor(mounts))

@@ -6,7 +6,7 @@ import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.systemd.Units;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 import java.util.HashMap;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * /etc. They are warnings that leave the service healthy: a rolling upgrade passes through them,
  * and must not keep the service from moving.
  */
-record Drift(Layer.Service layer, Context context) {
+record Drift(Service layer, Context context) {
   private static final int NAMED = 8;
 
   /** A line of sha256sum(1), or a symbolic link: its value and its path. */
@@ -42,7 +42,7 @@ record Drift(Layer.Service layer, Context context) {
           ".*(?:\\.(?:dpkg-\\w+|ucf-\\w+|bak|orig|sw[a-p])|~)|/etc/ssh/ssh_host_.*|.*/cairn-state-[^/]*");
 
   /** The names of its unit and packages, and their first words: mariadb for mariadb-server. */
-  private static SortedSet<String> names(Layer.Service layer) {
+  private static SortedSet<String> names(Service layer) {
     return Stream.concat(
             Stream.of(layer.unit().replaceFirst("(?:@.*)?\\.service$", "")),
             layer.packages().stream())
@@ -52,7 +52,7 @@ record Drift(Layer.Service layer, Context context) {
   }
 
   /** The files and directories that may hold the service's configuration. */
-  static List<String> places(Layer.Service layer) {
+  static List<String> places(Service layer) {
     SortedSet<String> places = new TreeSet<>();
     for (String name : names(layer)) {
       String directory =
@@ -68,7 +68,7 @@ record Drift(Layer.Service layer, Context context) {
   }
 
   /** Shell that prints a digest of each configuration file. No text leaves the node. */
-  static String probe(Layer.Service layer) {
+  static String probe(Service layer) {
     return """
         find %s -xdev \\( -type f -size -2048 -exec sha256sum -- {} + \\) -o -type l -printf 'link %%l\\t%%p\\n' 2> /dev/null || true
         """

@@ -3,7 +3,7 @@ package io.cairn.engine.service;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.files.FileFacts;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.ServiceFile;
 import io.cairn.shell.Reply;
 import io.cairn.shell.Script;
@@ -30,15 +30,15 @@ record FileChanges(
   }
 
   /** Below /run: after a reboot the service has read its files anyway. */
-  static String marker(Layer.Service layer) {
+  static String marker(Service layer) {
     return "/run/cairn/files/" + layer.unit() + ".owed";
   }
 
-  private static String name(Layer.Service layer) {
+  private static String name(Service layer) {
     return "service-files:" + layer.name();
   }
 
-  static Probe probe(Layer.Service layer) {
+  static Probe probe(Service layer) {
     return new Probe(
         name(layer),
         FileFacts.script(layer.files())
@@ -53,7 +53,7 @@ record FileChanges(
             + new OnChange(layer).probe());
   }
 
-  static FileChanges of(Layer.Service layer, NodeFacts facts) {
+  static FileChanges of(Service layer, NodeFacts facts) {
     List<String> lines = facts.reply(name(layer)).map(Reply::out).orElse("").lines().toList();
     FileFacts seen = FileFacts.parse(layer.files(), lines);
     return new FileChanges(

@@ -15,7 +15,7 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.ServiceFile;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Plural;
@@ -32,9 +32,9 @@ import java.util.Optional;
  * them by a reload or a start. A standby cannot do either without the data, and gets only proven
  * files, so that a failover never meets a configuration that has already failed.
  */
-record FilePlanner(Layer.Service layer, NodeName node, Context context) {
+record FilePlanner(Service layer, NodeName node, Context context) {
   /** The service's files are in place on the node. */
-  static Condition written(Layer.Service layer, NodeName node) {
+  static Condition written(Service layer, NodeName node) {
     return LayerCondition.CONFIGURED.of(layer.name(), node);
   }
 

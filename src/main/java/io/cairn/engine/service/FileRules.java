@@ -6,14 +6,14 @@ import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.files.FileFacts;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.ServiceFile;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The rules that refuse a plan in which a node could not get a service's files. */
-record FileRules(Layer.Service layer, Context context) {
+record FileRules(Service layer, Context context) {
   List<Finding> findings() {
     List<Finding> findings = new ArrayList<>();
     for (NodeName node : context.cluster().nodesOf(layer)) {

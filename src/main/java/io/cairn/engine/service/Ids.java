@@ -1,6 +1,7 @@
 package io.cairn.engine.service;
 
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
+import io.cairn.graph.Service;
 import io.cairn.shell.Shell;
 import java.util.List;
 import java.util.Map;
@@ -23,10 +24,10 @@ record Ids(Map<String, Long> accounts, Map<String, Long> owners, Map<String, Lon
   }
 
   /** Shell that prints lines of a keyword, a name and an ID. */
-  static String probe(Layer.Service layer, List<Layer.FileSystem> mounts) {
+  static String probe(Service layer, List<FileSystem> mounts) {
     StringBuilder script = new StringBuilder();
     List<KnownAccount> known = KnownAccount.of(layer);
-    for (Layer.FileSystem mount : mounts) {
+    for (FileSystem mount : mounts) {
       script.append(
           """
           if mountpoint -q %1$s; then

@@ -4,14 +4,14 @@ import io.cairn.engine.Context;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** A service that was installed before Cairn came, and may outlive the cluster. */
-public record InstalledService(Layer.Service layer, Cluster cluster) {
+public record InstalledService(Service layer, Cluster cluster) {
   /** The files and directories that may hold its configuration. */
   public List<String> configuration() {
     return Drift.places(layer);

@@ -1,6 +1,6 @@
 package io.cairn.engine.service;
 
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import java.util.List;
 
 /**
@@ -47,7 +47,7 @@ record KnownAccount(
   }
 
   /** The accounts that the service's packages create. */
-  static List<KnownAccount> of(Layer.Service layer) {
+  static List<KnownAccount> of(Service layer) {
     return ALL.stream().filter(account -> account.isCreatedByAny(layer.packages())).toList();
   }
 

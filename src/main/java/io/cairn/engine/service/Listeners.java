@@ -5,7 +5,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.Endpoint;
 import io.cairn.shell.Reply;
@@ -17,7 +17,7 @@ import java.util.Optional;
  * ready} but answers no client. That is a configuration error, so neither a restart nor a failover
  * would help.
  */
-record Listeners(Layer.Service layer, Cluster cluster) {
+record Listeners(Service layer, Cluster cluster) {
   private static final String WORD = "listens ";
 
   /** Empty where {@code ready} names a host: the service is then meant to listen there. */

@@ -4,7 +4,7 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 import java.util.Arrays;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds a standby whose packages are too old for the data that the active node writes. */
-record MajorVersions(Layer.Service layer, Context context) {
+record MajorVersions(Service layer, Context context) {
   /** The first two numbers after the epoch (deb-version(7)). */
   private static final Pattern NUMBERS = Pattern.compile("(?:\\d+:)?(\\d{1,9})(?:\\.(\\d{1,9}))?");
 
@@ -78,7 +78,7 @@ record MajorVersions(Layer.Service layer, Context context) {
   }
 
   /** Shell that prints the major versions of the declared packages. */
-  static String fingerprint(Layer.Service layer) {
+  static String fingerprint(Service layer) {
     return layer.packages().stream()
         .map(
             name ->

@@ -3,7 +3,7 @@ package io.cairn.engine.service;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.shell.Shell;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,7 @@ final class MariadbGuard {
   private MariadbGuard() {}
 
   /** Only for Debian's unit and its aliases, of which a node has one. */
-  static Optional<ManagedFile> script(Layer.Service layer, Cluster cluster) {
+  static Optional<ManagedFile> script(Service layer, Cluster cluster) {
     return Optional.of(SCRIPT)
         .filter(
             _ ->
@@ -27,14 +27,14 @@ final class MariadbGuard {
   }
 
   /** The drop-in's line. With +, the unit's user and sandbox do not apply (systemd.service(5)). */
-  static String setting(Layer.Service layer, Cluster cluster) {
+  static String setting(Service layer, Cluster cluster) {
     return script(layer, cluster)
         .map(file -> "ExecStartPre=+/bin/sh " + file.path() + "\n")
         .orElse("");
   }
 
   /** Must follow the removal of the drop-in. */
-  static List<Command> removal(Layer.Service layer, Cluster cluster) {
+  static List<Command> removal(Service layer, Cluster cluster) {
     return script(layer, cluster).stream()
         .<Command>map(file -> Command.exec("rm", "--force", "--", file.path()))
         .toList();

@@ -1,6 +1,6 @@
 package io.cairn.engine.service;
 
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.ServiceFile;
 import io.cairn.shell.Shell;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.List;
  * The {@code on-change} commands of a service's files. A marker lists the files whose command has
  * yet to succeed; they count as changed, also after a reboot.
  */
-record OnChange(Layer.Service layer) {
+record OnChange(Service layer) {
   private static final String DIRECTORY = "/var/lib/cairn/on-change";
   private static final String PREFIX = "on-change ";
 

@@ -8,7 +8,8 @@ import io.cairn.engine.Context;
 import io.cairn.engine.FailbackCheck;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Failover;
 import io.cairn.shell.Script;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * Finds a program on a standby that listens where the service listens on the active node. The port
  * of {@code ready} alone proves nothing: it may be that of a proxy on every node.
  */
-record PortConflict(Layer.Service layer, Context context) {
+record PortConflict(Service layer, Context context) {
   /** A line of ss(8); the fourth column is the local address. */
   private static final Pattern LINE =
       Pattern.compile("(?m)^socket LISTEN +\\d+ +\\d+ +(\\S+):(\\d+) .*cgroup:(\\S+)");
@@ -36,7 +37,7 @@ record PortConflict(Layer.Service layer, Context context) {
     }
   }
 
-  static String probe(Layer.Service layer, Cluster cluster) {
+  static String probe(Service layer, Cluster cluster) {
     return layer
         .ready()
         .flatMap(ready -> ready.endpoint())
@@ -48,14 +49,13 @@ record PortConflict(Layer.Service layer, Context context) {
         .orElse("");
   }
 
-  static Optional<FailbackCheck> failbackCheck(
-      Layer.Service layer, NodeName node, Cluster cluster) {
+  static Optional<FailbackCheck> failbackCheck(Service layer, NodeName node, Cluster cluster) {
     return conflicts(layer, node, cluster)
         .map(script -> new FailbackCheck(Code.SERVICE_PORT_IN_USE, script));
   }
 
   /** Without Pacemaker, a standby cannot learn whether the service itself uses the port. */
-  static Optional<Alerting.Alert> alert(Layer.Service layer, NodeName node, Cluster cluster) {
+  static Optional<Alerting.Alert> alert(Service layer, NodeName node, Cluster cluster) {
     return conflicts(layer, node, cluster)
         .filter(
             _ ->
@@ -82,7 +82,7 @@ record PortConflict(Layer.Service layer, Context context) {
   }
 
   /** Shell that names the other listeners. Only a wildcard address is the same on both nodes. */
-  private static Optional<String> conflicts(Layer.Service layer, NodeName node, Cluster cluster) {
+  private static Optional<String> conflicts(Service layer, NodeName node, Cluster cluster) {
     return Optional.of(probe(layer, cluster).strip())
         .filter(probe -> !probe.isEmpty() && !mayBeFreed(layer, node, cluster))
         .map(
@@ -92,7 +92,7 @@ record PortConflict(Layer.Service layer, Context context) {
   }
 
   /** A part of the path of each control group of the service. */
-  private static String cgroup(Layer.Service layer) {
+  private static String cgroup(Service layer) {
     return "/" + layer.unit().replaceFirst("\\.service$", "");
   }
 
@@ -121,12 +121,12 @@ record PortConflict(Layer.Service layer, Context context) {
   }
 
   /** Of two layers of which one yields, only one runs on a node. */
-  private static boolean mayBeFreed(Layer.Service layer, NodeName node, Cluster cluster) {
+  private static boolean mayBeFreed(Service layer, NodeName node, Cluster cluster) {
     return cluster.yieldsTo(layer).isPresent()
         || cluster.downFrom(layer).stream()
             .anyMatch(
                 lower ->
-                    lower instanceof Layer.Drbd resource
+                    lower instanceof Drbd resource
                         && !cluster.yieldingTo(resource, node).isEmpty());
   }
 

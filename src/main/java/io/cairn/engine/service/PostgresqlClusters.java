@@ -6,7 +6,7 @@ import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.engine.readiness.ReadyState;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;
 import io.cairn.shell.Script;
@@ -22,23 +22,23 @@ import java.util.stream.Collectors;
  * Compares the PostgreSQL clusters that the nodes of a service would start from the same file
  * system.
  */
-record PostgresqlClusters(Layer.Service layer, Context context) {
+record PostgresqlClusters(Service layer, Context context) {
   private static final Pattern UNIT = Pattern.compile("postgresql(@.+)?\\.service");
   private static final Pattern LINE = Pattern.compile("(?m)^postgresql (\\S+) (\\S*) (\\S+) (.*)$");
 
   /** Whether the service is Debian's PostgreSQL, with data that changes its node. */
-  static boolean appliesTo(Layer.Service layer, Cluster cluster) {
+  static boolean appliesTo(Service layer, Cluster cluster) {
     return UNIT.matcher(layer.unit()).matches() && ServiceUnit.hasMovingData(layer, cluster);
   }
 
-  static String probe(Layer.Service layer, Cluster cluster) {
+  static String probe(Service layer, Cluster cluster) {
     return appliesTo(layer, cluster)
         ? Script.resource(PostgresqlClusters.class, "postgresql-clusters.sh").text() + "\n"
         : "";
   }
 
   /** The lines of the probe that {@link #isCompared} selects. */
-  static String fingerprint(Layer.Service layer, Cluster cluster) {
+  static String fingerprint(Service layer, Cluster cluster) {
     List<String> grep = new ArrayList<>(List.of("grep", "-F"));
     if (layer.unit().contains("@")) {
       grep.add(layer.unit().replaceFirst("@(.*)\\.service", " $1 "));

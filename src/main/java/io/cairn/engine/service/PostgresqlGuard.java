@@ -9,7 +9,7 @@ import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 import java.util.List;
@@ -72,13 +72,13 @@ final class PostgresqlGuard {
   }
 
   /** Nothing while another service needs the guard. A daemon-reload must follow. */
-  static List<Command> removal(Layer.Service layer, NodeName node, Cluster cluster) {
+  static List<Command> removal(Service layer, NodeName node, Cluster cluster) {
     return services(node, cluster).equals(List.of(layer))
         ? List.of(Command.exec("rm", "--force", "--", DROP_IN, SCRIPT.path()))
         : List.of();
   }
 
-  private static List<Layer.Service> services(NodeName node, Cluster cluster) {
+  private static List<Service> services(NodeName node, Cluster cluster) {
     return ServiceProbes.only(cluster.bottomUpOn(node)).stream()
         .filter(layer -> PostgresqlClusters.appliesTo(layer, cluster))
         .toList();

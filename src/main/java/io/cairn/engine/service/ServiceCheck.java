@@ -4,13 +4,13 @@ import io.cairn.engine.files.SecretRecord;
 import io.cairn.engine.readiness.ReadinessProbe;
 import io.cairn.engine.systemd.MemberUnits;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 
 /** The shell that checks whether a service works with the files that it has just read. */
-record ServiceCheck(Layer.Service layer, NodeName node, Cluster cluster) {
+record ServiceCheck(Service layer, NodeName node, Cluster cluster) {
   /** The time in which a daemon is expected to reject its configuration, and exit. */
   private static final int SETTLE_SECONDS = 5;
 

@@ -20,6 +20,7 @@ import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -38,7 +39,7 @@ public final class ServiceEngine
 
   @Override
   public boolean owns(Layer layer) {
-    return layer instanceof Layer.Service;
+    return layer instanceof Service;
   }
 
   @Override
@@ -62,21 +63,21 @@ public final class ServiceEngine
 
   @Override
   public Optional<HealthCheck> healthCheck(Layer layer, NodeName node, Cluster cluster) {
-    Layer.Service service = service(layer);
+    Service service = service(layer);
     return ReadinessProbe.test(service, node, cluster)
         .map(test -> ReadinessProbe.healthCheck(service, test, cluster));
   }
 
   @Override
   public Optional<String> fingerprint(Layer layer, Cluster cluster) {
-    Layer.Service service = service(layer);
+    Service service = service(layer);
 
     return Optional.of(
         "%s\n{\n%s} | sed -n '/^certificate expired /p'"
             .formatted(version(service, cluster), Certificates.probe(service)));
   }
 
-  private static String version(Layer.Service service, Cluster cluster) {
+  private static String version(Service service, Cluster cluster) {
     return PostgresqlClusters.appliesTo(service, cluster)
         ? PostgresqlClusters.fingerprint(service, cluster)
         : MajorVersions.fingerprint(service);
@@ -85,7 +86,7 @@ public final class ServiceEngine
   @Override
   public List<FailbackCheck> failbackChecks(List<Layer> moving, NodeName node, Cluster cluster) {
     List<FailbackCheck> checks = new ArrayList<>();
-    for (Layer.Service service : ServiceProbes.only(moving)) {
+    for (Service service : ServiceProbes.only(moving)) {
       if (ServiceUnit.hasMovingData(service, cluster)) {
         checks.add(
             new FailbackCheck(
@@ -129,7 +130,7 @@ public final class ServiceEngine
     DpkgWrapper.install(node, facts, context.cluster()).ifPresent(steps::add);
     PostgresqlGuard.install(node, facts, context.cluster()).ifPresent(steps::add);
     Set<String> created = new HashSet<>();
-    for (Layer.Service layer : ServiceProbes.only(context.cluster().bottomUpOn(node))) {
+    for (Service layer : ServiceProbes.only(context.cluster().bottomUpOn(node))) {
       if (!ServiceFacts.of(layer, facts).missing().isEmpty()) {
         // several services may share an account
         Accounts.of(layer, context).steps(node).stream()
@@ -223,8 +224,8 @@ public final class ServiceEngine
         .toList();
   }
 
-  private static Layer.Service service(Layer layer) {
-    if (layer instanceof Layer.Service service) {
+  private static Service service(Layer layer) {
+    if (layer instanceof Service service) {
       return service;
     }
     throw new IllegalArgumentException("This is a bug in Cairn: no service: " + layer.name());

@@ -2,7 +2,7 @@ package io.cairn.engine.service;
 
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.readiness.ReadyState;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.shell.Reply;
 import java.util.List;
 
@@ -29,7 +29,7 @@ record ServiceFacts(
     missing = List.copyOf(missing);
   }
 
-  static ServiceFacts of(Layer.Service layer, NodeFacts facts) {
+  static ServiceFacts of(Service layer, NodeFacts facts) {
     List<String> out =
         facts.reply(ServiceProbes.service(layer)).map(Reply::out).orElse("").lines().toList();
     List<String[]> lines = out.stream().map(line -> line.split(" ")).toList();

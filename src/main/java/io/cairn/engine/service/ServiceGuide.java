@@ -3,12 +3,12 @@ package io.cairn.engine.service;
 import io.cairn.engine.LayerGuide;
 import io.cairn.engine.LayerSizes;
 import io.cairn.graph.Below;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.LayerName;
 import java.util.List;
 import java.util.Optional;
 
-record ServiceGuide(Layer.Service layer) implements LayerGuide {
+record ServiceGuide(Service layer) implements LayerGuide {
   @Override
   public List<String> size(LayerSizes measure) {
     return List.of("Cairn sets no limit on the data that the service writes.");

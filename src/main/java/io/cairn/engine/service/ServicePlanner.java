@@ -19,7 +19,8 @@ import io.cairn.engine.systemd.MemberUnits;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
+import io.cairn.graph.Service;
 import io.cairn.graph.ServiceFile;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
@@ -29,7 +30,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The planner for one service on one node. */
-record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
+record ServicePlanner(Service layer, NodeName node, Context context) {
   private Cluster cluster() {
     return context.cluster();
   }
@@ -67,7 +68,7 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
     return installed(layer, node);
   }
 
-  static Condition installed(Layer.Service layer, NodeName node) {
+  static Condition installed(Service layer, NodeName node) {
     return LayerCondition.INSTALLED.of(layer.name(), node);
   }
 
@@ -86,7 +87,7 @@ record ServicePlanner(Layer.Service layer, NodeName node, Context context) {
             + String.join("\n", PROGRESS, AptCommands.PATIENTLY, NOT_STARTED, AptCommands.REPAIR)
             + "\n"
             + AptCommands.installing(packages, "--no-remove");
-    List<Layer.FileSystem> mounts = ServiceUnit.mounts(layer, cluster());
+    List<FileSystem> mounts = ServiceUnit.mounts(layer, cluster());
     StringBuilder script = new StringBuilder();
     if (isWanted() || mounts.isEmpty()) {
       script.append("sh -eu -c ");

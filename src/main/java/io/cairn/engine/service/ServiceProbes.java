@@ -7,6 +7,7 @@ import io.cairn.engine.systemd.MemberUnits;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -16,13 +17,13 @@ import java.util.List;
 final class ServiceProbes {
   private ServiceProbes() {}
 
-  static String service(Layer.Service layer) {
+  static String service(Service layer) {
     return "service:" + layer.name();
   }
 
   static List<Probe> of(Cluster cluster, NodeName node) {
     List<Probe> probes = new ArrayList<>();
-    for (Layer.Service layer : only(cluster.bottomUpOn(node))) {
+    for (Service layer : only(cluster.bottomUpOn(node))) {
       probes.add(Probe.file(ServiceUnit.path(layer)));
       probes.add(
           new Probe(service(layer), script(layer, node, cluster), List.of(layer.unit()))
@@ -44,7 +45,7 @@ final class ServiceProbes {
     return List.copyOf(probes);
   }
 
-  private static String script(Layer.Service layer, NodeName node, Cluster cluster) {
+  private static String script(Service layer, NodeName node, Cluster cluster) {
     StringBuilder script =
         new StringBuilder(
             """
@@ -71,10 +72,7 @@ final class ServiceProbes {
     return script.toString();
   }
 
-  static List<Layer.Service> only(List<Layer> layers) {
-    return layers.stream()
-        .filter(Layer.Service.class::isInstance)
-        .map(Layer.Service.class::cast)
-        .toList();
+  static List<Service> only(List<Layer> layers) {
+    return layers.stream().filter(Service.class::isInstance).map(Service.class::cast).toList();
   }
 }

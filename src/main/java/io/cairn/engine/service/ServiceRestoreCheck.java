@@ -7,7 +7,7 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.MemberUnits;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
@@ -26,7 +26,7 @@ final class ServiceRestoreCheck {
   private ServiceRestoreCheck() {}
 
   /** A service's data on several file systems is never restored at the same time. */
-  static boolean isOf(Layer.Service layer, Cluster cluster) {
+  static boolean isOf(Service layer, Cluster cluster) {
     return cluster.backup().isPresent() && ServiceUnit.mounts(layer, cluster).size() == 1;
   }
 
@@ -49,7 +49,7 @@ final class ServiceRestoreCheck {
    *
    * @param copy shell for the root directory of the restored copy
    */
-  static Optional<String> run(Layer.Service layer, String copy, Cluster cluster) {
+  static Optional<String> run(Service layer, String copy, Cluster cluster) {
     if (!isOf(layer, cluster)) {
       return Optional.empty();
     }

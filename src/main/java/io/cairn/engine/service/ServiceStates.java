@@ -7,7 +7,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.fact.NodeFacts;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * The state of a service on its nodes, and the problems that would keep it from running on another
  * node.
  */
-record ServiceStates(Layer.Service layer, Context context) {
+record ServiceStates(Service layer, Context context) {
   List<LayerState> all() {
     List<Finding> findings = findings();
     return context.cluster().nodesOf(layer).stream()

@@ -3,7 +3,7 @@ package io.cairn.engine.service;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.shell.Shell;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * and stop with it instead of at boot (systemd.unit(5), {@code Wants=} and {@code PartOf=}). Only
  * the node knows them, and only once the package is installed, so they are found by shell there.
  */
-record ServiceTriggers(Layer.Service layer, Cluster cluster) {
+record ServiceTriggers(Service layer, Cluster cluster) {
   /** The prefix of each line that {@link #probe} prints. */
   static final String WORD = "trigger";
 

@@ -3,7 +3,8 @@ package io.cairn.engine.service;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
+import io.cairn.graph.Service;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -12,7 +13,7 @@ final class ServiceUnit {
   private ServiceUnit() {}
 
   /** The drop-in, the same on every node. */
-  static ManagedFile file(Layer.Service layer, Cluster cluster) {
+  static ManagedFile file(Service layer, Cluster cluster) {
     String below = below(layer, cluster);
     StringBuilder text = new StringBuilder("[Unit]\n");
     text.append(below.isEmpty() ? "" : "Requires=%1$s\nAfter=%1$s\n".formatted(below));
@@ -25,7 +26,7 @@ final class ServiceUnit {
   }
 
   /** The units that the service depends on, separated by spaces. */
-  static String below(Layer.Service layer, Cluster cluster) {
+  static String below(Service layer, Cluster cluster) {
     return cluster.lowerLayers(layer).stream()
         .flatMap(
             lower -> Units.active(lower, cluster).or(() -> Units.below(lower, cluster)).stream())
@@ -33,20 +34,20 @@ final class ServiceUnit {
         .collect(Collectors.joining(" "));
   }
 
-  static String path(Layer.Service layer) {
+  static String path(Service layer) {
     return Units.path(layer.unit()) + ".d/cairn.conf";
   }
 
   /** The file systems that hold the service's data. */
-  static List<Layer.FileSystem> mounts(Layer.Service layer, Cluster cluster) {
+  static List<FileSystem> mounts(Service layer, Cluster cluster) {
     return cluster.lowerLayers(layer).stream()
-        .filter(Layer.FileSystem.class::isInstance)
-        .map(Layer.FileSystem.class::cast)
+        .filter(FileSystem.class::isInstance)
+        .map(FileSystem.class::cast)
         .toList();
   }
 
   /** Whether the service has a file system that a standby does not mount. */
-  static boolean hasMovingData(Layer.Service layer, Cluster cluster) {
+  static boolean hasMovingData(Service layer, Cluster cluster) {
     return !Units.startsAtBoot(layer, cluster) && !mounts(layer, cluster).isEmpty();
   }
 }

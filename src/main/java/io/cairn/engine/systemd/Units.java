@@ -3,11 +3,22 @@ package io.cairn.engine.systemd;
 import io.cairn.graph.Application;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.Export;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
 import io.cairn.graph.Share;
+import io.cairn.graph.ThinPool;
 import io.cairn.graph.Timer;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.VirtualMachine;
+import io.cairn.graph.Volume;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.nio.charset.StandardCharsets;
@@ -46,25 +57,24 @@ public final class Units {
   public static Optional<String> active(Layer layer, Cluster cluster) {
     return switch (layer) {
       // volumes are activated and deactivated with their group
-      case Layer.Partition _, Layer.Raid _, Layer.Existing _, Layer.Volume _, Layer.ThinPool _ ->
-          Optional.empty();
-      case Layer.VolumeGroup group -> Optional.of(group(group.name()));
+      case Partition _, Raid _, ExistingLayer _, Volume _, ThinPool _ -> Optional.empty();
+      case VolumeGroup group -> Optional.of(group(group.name()));
       case Luks _ -> Optional.of(own("luks", layer.name()));
-      case Layer.Drbd drbd -> Optional.of("cairn-primary-" + drbd.name() + ".service");
-      case Layer.FileSystem fileSystem -> Optional.of(mount(fileSystem.mount()));
+      case Drbd drbd -> Optional.of("cairn-primary-" + drbd.name() + ".service");
+      case FileSystem fileSystem -> Optional.of(mount(fileSystem.mount()));
       case Application application -> Optional.of(application.unit());
-      case Layer.Export export -> Optional.of(server(export, cluster));
+      case Export export -> Optional.of(server(export, cluster));
       case GlusterVolume _ -> Optional.empty();
-      case Layer.Machine machine -> Optional.of(own("machine", machine.name()));
+      case VirtualMachine machine -> Optional.of(own("machine", machine.name()));
       case Timer timer -> Optional.of(timer.unit());
-      case Layer.Top top -> Optional.of(own(top.type(), top.name()));
+      case TopLayer top -> Optional.of(own(top.type(), top.name()));
     };
   }
 
   /**
    * Several exports share a unit: a node has one NFS server and one smbd, an address one portal.
    */
-  private static String server(Layer.Export export, Cluster cluster) {
+  private static String server(Export export, Cluster cluster) {
     return switch (export.share()) {
       case Share.Nfs _ -> "nfs-server.service";
       case Share.Smb _ -> "smbd.service";
@@ -117,17 +127,11 @@ public final class Units {
       if (backing instanceof Below.OnLayer(var name)) {
         units.addAll(
             switch (cluster.layer(name)) {
-              case Layer.VolumeGroup group when startsAtBoot(group, cluster) ->
-                  List.of(group(name));
-              case Layer.Partition _,
-                  Layer.Raid _,
-                  Layer.Existing _,
-                  Layer.Volume _,
-                  Layer.ThinPool _ ->
+              case VolumeGroup group when startsAtBoot(group, cluster) -> List.of(group(name));
+              case Partition _, Raid _, ExistingLayer _, Volume _, ThinPool _ ->
                   groupsBelow(cluster.layer(name), node, cluster);
               // these have their own units, which wait for the groups
-              case Layer.VolumeGroup _, Luks _, Layer.Drbd _, Layer.FileSystem _, Layer.Top _ ->
-                  List.of();
+              case VolumeGroup _, Luks _, Drbd _, FileSystem _, TopLayer _ -> List.of();
             });
       }
     }
@@ -174,10 +178,10 @@ public final class Units {
   public static List<String> stoppedAtShutdown(NodeName node, Cluster cluster) {
     List<String> units = new ArrayList<>();
     for (Layer layer : cluster.bottomUpOn(node).reversed()) {
-      if (layer instanceof Layer.Drbd) {
+      if (layer instanceof Drbd) {
         units.addAll(List.of(own("boot", layer.name()), target(layer.name())));
       }
-      if (layer instanceof Layer.Drbd || layer instanceof Layer.Top) {
+      if (layer instanceof Drbd || layer instanceof TopLayer) {
         active(layer, cluster).ifPresent(units::add);
       }
     }

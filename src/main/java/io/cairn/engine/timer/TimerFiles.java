@@ -6,6 +6,7 @@ import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Timer;
 import io.cairn.graph.policy.BackupSchedule;
@@ -147,10 +148,10 @@ record TimerFiles(Timer layer, Cluster cluster) {
     return layers.flatMap(each -> Units.active(each, cluster).stream()).distinct();
   }
 
-  private Stream<Layer.FileSystem> fileSystems() {
+  private Stream<FileSystem> fileSystems() {
     return cluster.downFrom(layer).stream()
-        .filter(Layer.FileSystem.class::isInstance)
-        .map(Layer.FileSystem.class::cast);
+        .filter(FileSystem.class::isInstance)
+        .map(FileSystem.class::cast);
   }
 
   private String path(String unit) {

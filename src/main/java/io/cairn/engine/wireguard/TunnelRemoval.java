@@ -10,7 +10,7 @@ import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import java.util.stream.Stream;
 
@@ -39,7 +39,7 @@ final class TunnelRemoval {
             UnitCommands.RELOAD)
         .needs(
             cluster.bottomUpOn(node).stream()
-                .filter(Layer.Drbd.class::isInstance)
+                .filter(Drbd.class::isInstance)
                 .flatMap(
                     resource ->
                         Stream.of(

@@ -3,7 +3,7 @@ package io.cairn.graph.storage;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 
-/** The kind of a {@link io.cairn.graph.Layer.Existing}. */
+/** The kind of a {@link io.cairn.graph.ExistingLayer}. */
 public sealed interface ExistingDevice {
   /** The layer's {@code type}. */
   String word();

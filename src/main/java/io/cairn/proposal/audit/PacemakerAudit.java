@@ -124,10 +124,10 @@ record PacemakerAudit(ForeignCib cib, ForeignCluster cluster) {
     Optional<DrbdConf.Resource> below =
         switch (primitive.resource()) {
           case ManagedResource.Mount mount -> cluster.resourceBelow(mount.device());
-          case ManagedResource.VolumeGroup group -> cluster.resourceBelowGroup(group.name());
-          case ManagedResource.Drbd _,
+          case ManagedResource.ActiveVolumeGroup group -> cluster.resourceBelowGroup(group.name());
+          case ManagedResource.DrbdPrimary _,
               ManagedResource.FloatingIp _,
-              ManagedResource.Service _,
+              ManagedResource.SystemService _,
               ManagedResource.NfsExport _,
               ManagedResource.NfsDaemon _,
               ManagedResource.Other _ ->
@@ -139,7 +139,7 @@ record PacemakerAudit(ForeignCib cib, ForeignCluster cluster) {
                 cib.primitives().stream()
                     .filter(
                         it ->
-                            it.resource() instanceof ManagedResource.Drbd drbd
+                            it.resource() instanceof ManagedResource.DrbdPrimary drbd
                                 && drbd.name().equals(resource.name()))
                     .findFirst())
         .flatMap(drbd -> constraints(primitive, drbd));

@@ -121,8 +121,8 @@ record ServerAudit(ForeignCluster cluster) {
   private List<Finding> servicesAtBoot(ForeignServer server) {
     Stream<String> services =
         cluster.managed().stream()
-            .flatMap(group -> group.all(ManagedResource.Service.class).stream())
-            .map(ManagedResource.Service::name);
+            .flatMap(group -> group.all(ManagedResource.SystemService.class).stream())
+            .map(ManagedResource.SystemService::name);
     // Heartbeat's drbddisk only promotes, and relies on drbd.service; so does an unmanaged resource
     boolean startsDrbd =
         server.cib().isPresent()

@@ -81,12 +81,12 @@ public record CibPrimitive(
   public ManagedResource resource() {
     String source = "Pacemaker: %s (%s:%s)".formatted(id, standard, type);
     if (Set.of("systemd", "lsb", "service").contains(standard)) {
-      return new ManagedResource.Service(type.replaceFirst("\\.service$", ""), false, source);
+      return new ManagedResource.SystemService(type.replaceFirst("\\.service$", ""), false, source);
     }
     return switch (standard.equals("ocf") ? type : "") {
-      case "drbd" -> new ManagedResource.Drbd(parameter("drbd_resource"), source);
+      case "drbd" -> new ManagedResource.DrbdPrimary(parameter("drbd_resource"), source);
       case "LVM", "LVM-activate" ->
-          new ManagedResource.VolumeGroup(parameter("volgrpname", "vgname"), source);
+          new ManagedResource.ActiveVolumeGroup(parameter("volgrpname", "vgname"), source);
       case "Filesystem" ->
           new ManagedResource.Mount(
               parameter("device"),
@@ -109,7 +109,7 @@ public record CibPrimitive(
       case String agent ->
           Optional.ofNullable(SERVICES.get(agent))
               .<ManagedResource>map(
-                  name -> new ManagedResource.Service(name, hasSettings(), port(), source))
+                  name -> new ManagedResource.SystemService(name, hasSettings(), port(), source))
               .orElseGet(() -> new ManagedResource.Other(source));
     };
   }

@@ -37,9 +37,9 @@ public record GuestDisk(String kind, String guest, boolean startsAtBoot, State s
   }
 
   /** A container as an instance of lxc@.service, which LXC installs; libvirt has no such unit. */
-  public Optional<ManagedResource.Service> service() {
+  public Optional<ManagedResource.SystemService> service() {
     return kind.equals("container")
-        ? Optional.of(new ManagedResource.Service("lxc@" + guest, false, title()))
+        ? Optional.of(new ManagedResource.SystemService("lxc@" + guest, false, title()))
         : Optional.empty();
   }
 

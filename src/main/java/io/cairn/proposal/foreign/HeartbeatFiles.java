@@ -50,8 +50,8 @@ public record HeartbeatFiles(List<List<String>> directives, List<ResourceGroup> 
     String[] parts = (text.matches("[0-9.]+(/.*)?") ? "IPaddr::" + text : text).split("::", -1);
     IntFunction<String> part = index -> index < parts.length ? parts[index] : "";
     return switch (parts[0]) {
-      case "drbddisk", "drbdupper" -> new ManagedResource.Drbd(part.apply(1), source);
-      case "LVM" -> new ManagedResource.VolumeGroup(part.apply(1), source);
+      case "drbddisk", "drbdupper" -> new ManagedResource.DrbdPrimary(part.apply(1), source);
+      case "LVM" -> new ManagedResource.ActiveVolumeGroup(part.apply(1), source);
       case "Filesystem" ->
           new ManagedResource.Mount(
               part.apply(1), part.apply(2), part.apply(3), part.apply(4), source);
@@ -59,7 +59,7 @@ public record HeartbeatFiles(List<List<String>> directives, List<ResourceGroup> 
       case String agent when OTHER_AGENTS.contains(agent) -> new ManagedResource.Other(source);
       case String script when scripts.contains(script) ->
           new ManagedResource.Other(source + " (a script in resource.d)");
-      case String service -> new ManagedResource.Service(service, parts.length > 1, source);
+      case String service -> new ManagedResource.SystemService(service, parts.length > 1, source);
     };
   }
 

@@ -1,7 +1,13 @@
 package io.cairn.proposal.foreign;
 
+import io.cairn.graph.Drbd;
+import io.cairn.graph.Export;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.Share;
+import io.cairn.graph.Vip;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
 import java.util.List;
@@ -15,29 +21,29 @@ public sealed interface ManagedResource {
   /** Whether that layer stands for this resource. */
   default boolean isDescribedBy(Layer layer) {
     return switch (this) {
-      case Drbd it -> layer instanceof Layer.Drbd && layer.name().text().equals(it.name());
-      case VolumeGroup it ->
-          layer instanceof Layer.VolumeGroup && layer.name().text().equals(it.name());
+      case DrbdPrimary it -> layer instanceof Drbd && layer.name().text().equals(it.name());
+      case ActiveVolumeGroup it ->
+          layer instanceof VolumeGroup && layer.name().text().equals(it.name());
       case Mount it ->
-          layer instanceof Layer.FileSystem declared
+          layer instanceof FileSystem declared
               && declared.mount().equals(it.directory().replaceFirst("/+$", ""));
       case FloatingIp it ->
-          layer instanceof Layer.Address declared
+          layer instanceof Vip declared
               && IpAddress.parse(it.address()).equals(Optional.of(declared.address().address()));
-      case Service it ->
-          layer instanceof Layer.Service declared && declared.unit().equals(it.name() + ".service");
+      case SystemService it ->
+          layer instanceof Service declared && declared.unit().equals(it.name() + ".service");
       case NfsExport it ->
-          layer instanceof Layer.Export(_, _, Share.Nfs declared)
+          layer instanceof Export(_, _, Share.Nfs declared)
               && declared.identity().equals(Optional.of(it.fsid()));
-      case NfsDaemon _ -> layer instanceof Layer.Export(_, _, Share.Nfs _);
+      case NfsDaemon _ -> layer instanceof Export(_, _, Share.Nfs _);
       case Other _ -> false;
     };
   }
 
   /** The primary role of a DRBD resource; an empty name stands for the only resource. */
-  record Drbd(String name, String source) implements ManagedResource {}
+  record DrbdPrimary(String name, String source) implements ManagedResource {}
 
-  record VolumeGroup(String name, String source) implements ManagedResource {}
+  record ActiveVolumeGroup(String name, String source) implements ManagedResource {}
 
   /** A mount; an empty format is detected when mounting. */
   record Mount(String device, String directory, String format, String options, String source)
@@ -54,9 +60,9 @@ public sealed interface ManagedResource {
    * @param hasSettings whether its agent has parameters, which the unit does not get
    * @param port the TCP port on which its agent has checked it
    */
-  record Service(String name, boolean hasSettings, Optional<Integer> port, String source)
+  record SystemService(String name, boolean hasSettings, Optional<Integer> port, String source)
       implements ManagedResource {
-    public Service(String name, boolean hasSettings, String source) {
+    public SystemService(String name, boolean hasSettings, String source) {
       this(name, hasSettings, Optional.empty(), source);
     }
   }

@@ -16,7 +16,7 @@ public record ResourceGroup(Optional<String> node, List<ManagedResource> resourc
 
   /** Whether it promotes that DRBD resource; drbddisk without a name promotes all. */
   public boolean manages(String resource) {
-    return all(ManagedResource.Drbd.class).stream()
+    return all(ManagedResource.DrbdPrimary.class).stream()
         .anyMatch(drbd -> drbd.name().isEmpty() || drbd.name().equals(resource));
   }
 

@@ -2,8 +2,17 @@ package io.cairn.provider.openstack;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
+import io.cairn.graph.Guest;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
+import io.cairn.graph.LvmLayer;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.net.IpAddress;
 import java.util.Optional;
@@ -23,11 +32,11 @@ record LayerAddress(
 
   private static Stream<LayerAddress> of(Layer layer, Cluster cluster) {
     return switch (layer) {
-      case Layer.Address own ->
+      case Vip own ->
           Stream.of(
               new LayerAddress(
                   own.name(), own.address().address(), Optional.empty(), own.external()));
-      case Layer.Guest guest ->
+      case Guest guest ->
           guest.nics().stream()
               .flatMap(
                   nic ->
@@ -39,18 +48,12 @@ record LayerAddress(
                                       address.address(),
                                       Optional.of(nic.mac(guest.name(), cluster)),
                                       false)));
-      case Layer.Drbd stacked ->
+      case Drbd stacked ->
           stacked.pair().stream()
               .map(
                   pair ->
                       new LayerAddress(stacked.name(), pair.address(), Optional.empty(), false));
-      case Layer.Existing _,
-          Layer.Partition _,
-          Layer.Raid _,
-          Luks _,
-          Layer.Lvm _,
-          Layer.FileSystem _,
-          Layer.Top _ ->
+      case ExistingLayer _, Partition _, Raid _, Luks _, LvmLayer _, FileSystem _, TopLayer _ ->
           Stream.empty();
     };
   }

@@ -5,9 +5,16 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
+import io.cairn.graph.LvmLayer;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.TopLayer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.node.Node;
@@ -71,16 +78,16 @@ record Placement(Cluster cluster, CloudFacts facts, Map<NodeName, String> hosts)
     List<NodeName> nodes = cluster.nodesOf(layer);
     return switch (layer) {
       // a stacked resource has the nodes of its lower resource too
-      case Layer.Drbd resource when cluster.thirdCopyOf(resource).isEmpty() -> Stream.of(nodes);
+      case Drbd resource when cluster.thirdCopyOf(resource).isEmpty() -> Stream.of(nodes);
       case GlusterVolume volume -> nodes.stream().gather(Gatherers.windowFixed(volume.replica()));
-      case Layer.Existing _,
-          Layer.Partition _,
-          Layer.Raid _,
+      case ExistingLayer _,
+          Partition _,
+          Raid _,
           Luks _,
-          Layer.Lvm _,
-          Layer.Drbd _,
-          Layer.FileSystem _,
-          Layer.Top _ ->
+          LvmLayer _,
+          Drbd _,
+          FileSystem _,
+          TopLayer _ ->
           Stream.empty();
     };
   }

@@ -3,10 +3,12 @@ package io.cairn.provider.openstack;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Export;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.FirewallPorts.Transport;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Share;
+import io.cairn.graph.Vip;
 import io.cairn.graph.net.Subnet;
 import io.cairn.provider.openstack.CloudFacts.Kind;
 import io.cairn.provider.openstack.CloudStep.Until;
@@ -94,7 +96,7 @@ record SecurityGroupRules(Cluster cluster, CloudFacts facts) {
         cluster.layers().values().stream()
             .flatMap(
                 layer ->
-                    layer instanceof Layer.Export(_, _, Share.Nfs share)
+                    layer instanceof Export(_, _, Share.Nfs share)
                         ? share.clients().stream()
                             .map(
                                 client ->
@@ -212,7 +214,7 @@ record SecurityGroupRules(Cluster cluster, CloudFacts facts) {
     for (Layer layer : cluster.layers().values()) {
       if (layer instanceof Application service) {
         service.port().ifPresent(ports::add);
-      } else if (layer instanceof Layer.Address address) {
+      } else if (layer instanceof Vip address) {
         ports.addAll(address.balance());
       }
     }

@@ -1,6 +1,7 @@
 package io.cairn.view.diagram;
 
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Selection;
@@ -101,15 +102,15 @@ public final class DiagramText {
         .anyMatch(drbd -> stacks.cluster().replicates(drbd, one, other));
   }
 
-  private static Stream<Layer.Drbd> resources(Collection<Layer> layers) {
-    return layers.stream().filter(Layer.Drbd.class::isInstance).map(Layer.Drbd.class::cast);
+  private static Stream<Drbd> resources(Collection<Layer> layers) {
+    return layers.stream().filter(Drbd.class::isInstance).map(Drbd.class::cast);
   }
 
   /** The replication links that no drawn line shows. */
   private List<String> connections(List<Set<Layer>> shown, List<SideBySide> drawn) {
     List<List<Cell>> rows = new ArrayList<>();
     for (Set<Layer> component : shown) {
-      for (Layer.Drbd drbd : resources(component).toList()) {
+      for (Drbd drbd : resources(component).toList()) {
         List<NodeName> ends =
             nodes.stream().filter(stacks.cluster().nodesOf(drbd)::contains).toList();
         if (drawn.stream().noneMatch(row -> row.tells(component, drbd.name(), ends))) {
@@ -126,7 +127,7 @@ public final class DiagramText {
             .toList();
   }
 
-  private List<List<Cell>> connections(Layer.Drbd drbd, List<NodeName> ends) {
+  private List<List<Cell>> connections(Drbd drbd, List<NodeName> ends) {
     List<List<Cell>> rows = new ArrayList<>();
     for (int i = 0; i < ends.size(); i++) {
       for (NodeName other : ends.subList(i + 1, ends.size())) {
@@ -138,7 +139,7 @@ public final class DiagramText {
     return rows;
   }
 
-  private List<Cell> connection(Layer.Drbd drbd, NodeName one, NodeName other) {
+  private List<Cell> connection(Drbd drbd, NodeName one, NodeName other) {
     String protocol = "protocol " + drbd.options().protocol().between(one, other);
     return List.of(
         new Cell(Color.STRONG, drbd.name().text()),

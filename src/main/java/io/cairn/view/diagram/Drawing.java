@@ -5,8 +5,15 @@ import io.cairn.engine.LayerState;
 import io.cairn.engine.fact.BlockDevices;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
+import io.cairn.graph.LvmLayer;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.TopLayer;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -238,17 +245,17 @@ record Drawing(
 
     private static Kind kind(Layer layer) {
       return switch (layer) {
-        case Layer.Partition _, Layer.Raid _, Luks _, Layer.Existing _, Layer.Lvm _ -> Kind.BLOCK;
-        case Layer.Drbd _ -> Kind.REPLICA;
-        case Layer.FileSystem _ -> Kind.FILES;
-        case Layer.Top _ -> Kind.CONTAINER;
+        case Partition _, Raid _, Luks _, ExistingLayer _, LvmLayer _ -> Kind.BLOCK;
+        case Drbd _ -> Kind.REPLICA;
+        case FileSystem _ -> Kind.FILES;
+        case TopLayer _ -> Kind.CONTAINER;
       };
     }
 
     List<Wire> wires() {
       List<Wire> wires = new ArrayList<>();
       for (Layer layer : shown) {
-        if (layer instanceof Layer.Drbd drbd) {
+        if (layer instanceof Drbd drbd) {
           List<NodeName> ends =
               nodes.stream().filter(stacks.cluster().nodesOf(drbd)::contains).toList();
           for (int i = 0; i < ends.size(); i++) {
@@ -263,7 +270,7 @@ record Drawing(
       return wires;
     }
 
-    private Wire wire(Layer.Drbd drbd, NodeName from, NodeName to) {
+    private Wire wire(Drbd drbd, NodeName from, NodeName to) {
       List<String> labels = new ArrayList<>();
       labels.add(drbd.name() + ": protocol " + drbd.options().protocol().between(from, to));
       stacks.network(drbd).stream().limit(1).forEach(labels::add);

@@ -1,5 +1,6 @@
 package io.cairn.view.diagram;
 
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -114,7 +115,7 @@ record SideBySide(Stacks stacks, Screen screen, List<NodeName> nodes, int gap, i
       links.forEach((layer, box) -> linked.put(new Place(layer, node), box));
     }
     for (Layer layer : component) {
-      if (layer instanceof Layer.Drbd drbd) {
+      if (layer instanceof Drbd drbd) {
         link(canvas, drbd, linked);
       }
     }
@@ -183,7 +184,7 @@ record SideBySide(Stacks stacks, Screen screen, List<NodeName> nodes, int gap, i
     return !cut.contains("/") && text.length() - name - 1 <= width ? text.substring(name + 1) : cut;
   }
 
-  private void link(Canvas canvas, Layer.Drbd drbd, Map<Place, Box> linked) {
+  private void link(Canvas canvas, Drbd drbd, Map<Place, Box> linked) {
     for (int i = 0; i + 1 < nodes.size(); i++) {
       Box from = linked.get(new Place(drbd.name(), nodes.get(i)));
       Box to = linked.get(new Place(drbd.name(), nodes.get(i + 1)));
@@ -215,7 +216,7 @@ record SideBySide(Stacks stacks, Screen screen, List<NodeName> nodes, int gap, i
   }
 
   /** The protocol on the line, the network below it, and resync progress above it. */
-  private void labels(Canvas canvas, Layer.Drbd drbd, DrbdOptions.Protocol protocol, Box from) {
+  private void labels(Canvas canvas, Drbd drbd, DrbdOptions.Protocol protocol, Box from) {
     List<String> texts = new ArrayList<>();
     stacks.sync(drbd).ifPresent(texts::add);
     int y = from.top() + 1 - texts.size();

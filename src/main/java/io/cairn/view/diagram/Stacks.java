@@ -4,10 +4,19 @@ import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.fact.Observed.NodeSurvey;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.KnownSizes;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
 import io.cairn.graph.Mobility;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.Volume;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.node.Network;
@@ -69,19 +78,13 @@ public record Stacks(Cluster cluster, Optional<LiveState> live, Glyphs glyphs) {
   public Optional<Size> size(Layer layer, NodeName node) {
     return switch (layer) {
       // both can grow, and report their current size with their usage
-      case Layer.VolumeGroup _, Layer.ThinPool _ ->
+      case VolumeGroup _, ThinPool _ ->
           state(layer.name(), node)
               .flatMap(LayerState::fill)
               .map(LayerState.Fill::total)
               .or(() -> known(layer, node));
-      case Layer.FileSystem _, Layer.Top _ -> Optional.empty();
-      case Layer.Partition _,
-          Layer.Raid _,
-          Luks _,
-          Layer.Existing _,
-          Layer.Volume _,
-          Layer.Drbd _ ->
-          known(layer, node);
+      case FileSystem _, TopLayer _ -> Optional.empty();
+      case Partition _, Raid _, Luks _, ExistingLayer _, Volume _, Drbd _ -> known(layer, node);
     };
   }
 
@@ -138,7 +141,7 @@ public record Stacks(Cluster cluster, Optional<LiveState> live, Glyphs glyphs) {
   }
 
   /** The replication network of a resource, with its interface and subnet. */
-  List<String> network(Layer.Drbd drbd) {
+  List<String> network(Drbd drbd) {
     return cluster.networks().values().stream()
         .filter(candidate -> carries(candidate, drbd))
         .limit(1)
@@ -148,7 +151,7 @@ public record Stacks(Cluster cluster, Optional<LiveState> live, Glyphs glyphs) {
         .toList();
   }
 
-  private String nics(Network network, Layer.Drbd drbd) {
+  private String nics(Network network, Drbd drbd) {
     return cluster.nodesOf(drbd).stream()
         .filter(network::isOn)
         .map(node -> network.linkOn(node).text())
@@ -157,14 +160,14 @@ public record Stacks(Cluster cluster, Optional<LiveState> live, Glyphs glyphs) {
   }
 
   /** The resync progress; empty if no resync is running. */
-  Optional<String> sync(Layer.Drbd drbd) {
+  Optional<String> sync(Drbd drbd) {
     return cluster.nodesOf(drbd).stream()
         .flatMap(node -> state(drbd.name(), node).flatMap(LayerState::sync).stream())
         .map(s -> s.percent() + " %" + s.rate().map(rate -> ", " + rate + "/s").orElse(""))
         .findFirst();
   }
 
-  private boolean carries(Network network, Layer.Drbd drbd) {
+  private boolean carries(Network network, Drbd drbd) {
     return drbd.network()
         .map(network.name()::equals)
         .orElseGet(

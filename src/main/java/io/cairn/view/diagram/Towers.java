@@ -2,6 +2,7 @@ package io.cairn.view.diagram;
 
 import io.cairn.engine.LayerState;
 import io.cairn.graph.Below;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
@@ -124,9 +125,9 @@ record Towers(Stacks stacks, NodeName node) {
             .filter(upper -> !joined.contains(new Below.OnLayer(upper.name())))
             .map(upper -> block(upper, joined))
             .toList();
-    boolean solid = layer instanceof Layer.Drbd || stacks.isInUse(layer, node);
+    boolean solid = layer instanceof Drbd || stacks.isInUse(layer, node);
     return new Block(
-        layer instanceof Layer.Drbd ? Optional.of(layer.name()) : Optional.empty(),
+        layer instanceof Drbd ? Optional.of(layer.name()) : Optional.empty(),
         solid ? Stroke.SOLID : Stroke.DASHED,
         rows(layer),
         above);
@@ -137,7 +138,7 @@ record Towers(Stacks stacks, NodeName node) {
     Row head = new Row(name, stacks.role(layer, node));
     Optional<LayerState> state = stacks.state(layer.name(), node);
     String detail = state.map(LayerState::detail).orElse("");
-    if (layer instanceof Layer.Drbd) {
+    if (layer instanceof Drbd) {
       return stacks.live().isPresent()
           ? with(stacks.difference(layer, node), head, new Row(Cell.of(detail), Cell.of("")))
           : List.of(head);

@@ -2,7 +2,10 @@ package io.cairn.view.explain;
 
 import io.cairn.engine.Health;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.GlusterMount;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.view.explain.Consequence.Outcome;
 import java.util.List;
@@ -15,8 +18,8 @@ import java.util.Optional;
  */
 record ActiveActiveOutage(Baseline baseline, Layer base) {
   static boolean isBase(Layer layer, Cluster cluster) {
-    return layer instanceof Layer.GlusterMount
-        || (layer instanceof Layer.Service && cluster.lowerLayers(layer).isEmpty());
+    return layer instanceof GlusterMount
+        || (layer instanceof Service && cluster.lowerLayers(layer).isEmpty());
   }
 
   Optional<Consequence> of(Fault fault) {
@@ -25,7 +28,7 @@ record ActiveActiveOutage(Baseline baseline, Layer base) {
         fault instanceof Fault.Link link
             && cluster.upFrom(base).stream().anyMatch(layer -> link.serves(layer, cluster));
     boolean losesNode = fault instanceof Fault.Crash || fault instanceof Fault.Blackout;
-    boolean losesBricks = base instanceof Layer.GlusterMount && fault.cutsOff(cluster);
+    boolean losesBricks = base instanceof GlusterMount && fault.cutsOff(cluster);
     return cluster.nodesOf(base).contains(fault.node())
             && (losesNode || losesClients || losesBricks)
         ? Optional.of(without(fault.node()))
@@ -58,12 +61,12 @@ record ActiveActiveOutage(Baseline baseline, Layer base) {
 
   /** A floating IP is active on one node only, and keepalived moves it. */
   private boolean runs(Layer layer, NodeName node) {
-    return layer instanceof Layer.Address
+    return layer instanceof Vip
         || (baseline.isActive(layer, node) && baseline.health(layer, node) != Health.FAILED);
   }
 
   /** A floating IP is healthy on a standby node only while keepalived runs there. */
   private boolean canHold(Layer layer, NodeName node) {
-    return !(layer instanceof Layer.Address) || baseline.health(layer, node) == Health.OK;
+    return !(layer instanceof Vip) || baseline.health(layer, node) == Health.OK;
   }
 }

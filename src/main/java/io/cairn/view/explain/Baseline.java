@@ -11,6 +11,7 @@ import io.cairn.engine.Measured;
 import io.cairn.engine.NodeState;
 import io.cairn.engine.UnansweredProbes;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.TakeoverObstacles;
@@ -126,7 +127,7 @@ final class Baseline {
   }
 
   /** Whether the node's own replica has all data. A disconnected secondary is UpToDate too. */
-  boolean isCurrent(Layer.Drbd resource, NodeName node) {
+  boolean isCurrent(Drbd resource, NodeName node) {
     return !isLive()
         || stacks
             .state(resource.name(), node)

@@ -3,9 +3,19 @@ package io.cairn.view.explain;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cache;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.GlusterVolume;
+import io.cairn.graph.InVolumeGroup;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.Luks;
+import io.cairn.graph.LvmLayer;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.ExistingDevice;
@@ -62,15 +72,9 @@ record FailureImpact(List<Layer> fails, List<Layer> holds, List<Layer> uncached)
   /** The level of an array; empty for any other layer. */
   static Optional<RaidLevel> level(Layer layer) {
     return switch (layer) {
-      case Layer.Raid array -> Optional.of(array.level());
-      case Layer.Existing(_, _, _, ExistingDevice.Array(var level)) -> Optional.of(level);
-      case Luks _,
-          Layer.Existing _,
-          Layer.Partition _,
-          Layer.Lvm _,
-          Layer.Drbd _,
-          Layer.FileSystem _,
-          Layer.Top _ ->
+      case Raid array -> Optional.of(array.level());
+      case ExistingLayer(_, _, _, ExistingDevice.Array(var level)) -> Optional.of(level);
+      case Luks _, ExistingLayer _, Partition _, LvmLayer _, Drbd _, FileSystem _, TopLayer _ ->
           Optional.empty();
     };
   }
@@ -130,7 +134,7 @@ record FailureImpact(List<Layer> fails, List<Layer> holds, List<Layer> uncached)
     private void hit(Layer layer, Below.Backing failed) {
       if (isRedundant(layer)) {
         holds.add(layer);
-      } else if (layer instanceof Layer.VolumeGroup && cluster.allBelow(layer, node).size() > 1) {
+      } else if (layer instanceof VolumeGroup && cluster.allBelow(layer, node).size() > 1) {
         // the group survives on its other physical volumes, without the volumes on this one
         for (Layer volume : cluster.above(layer)) {
           lostPart(volume, failed);
@@ -142,16 +146,10 @@ record FailureImpact(List<Layer> fails, List<Layer> holds, List<Layer> uncached)
 
     private boolean isRedundant(Layer layer) {
       return switch (layer) {
-        case Layer.Drbd _ -> cluster.nodesOf(layer).size() > 1;
+        case Drbd _ -> cluster.nodesOf(layer).size() > 1;
         case GlusterVolume volume ->
             ReplicaSet.of(volume, node, cluster).hasQuorum(other -> !other.equals(node));
-        case Layer.Existing _,
-            Layer.Partition _,
-            Layer.Raid _,
-            Luks _,
-            Layer.Lvm _,
-            Layer.FileSystem _,
-            Layer.Top _ ->
+        case ExistingLayer _, Partition _, Raid _, Luks _, LvmLayer _, FileSystem _, TopLayer _ ->
             level(layer).filter(level -> survives(layer, level)).isPresent();
       };
     }
@@ -170,9 +168,9 @@ record FailureImpact(List<Layer> fails, List<Layer> holds, List<Layer> uncached)
       }
       boolean isOnIt =
           isAllocatedOn(
-              volume instanceof Layer.InGroup part ? part.on() : Optional.empty(), failed);
+              volume instanceof InVolumeGroup part ? part.on() : Optional.empty(), failed);
       Optional<Cache> cache =
-          volume instanceof Layer.LogicalVolume cached ? cached.cache() : Optional.empty();
+          volume instanceof LogicalVolume cached ? cached.cache() : Optional.empty();
       boolean isCachedOnIt =
           cache.filter(c -> isAllocatedOn(Optional.of(c.on()), failed)).isPresent();
       if (isOnIt || (isCachedOnIt && cache.orElseThrow().mode() == Cache.Mode.WRITEBACK)) {

@@ -2,9 +2,11 @@ package io.cairn.view.explain;
 
 import io.cairn.engine.LayerGuide;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Mobility;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Failover;
 import java.util.ArrayList;
@@ -57,7 +59,7 @@ record FailureWords(Layer layer, LayerGuide guide, Cluster cluster) {
   }
 
   private String held(Layer held) {
-    return held instanceof Layer.Drbd drbd
+    return held instanceof Drbd drbd
         ? drbd.name()
             + " continues on the replica of another node ("
             + joined(cluster.nodesOf(drbd))
@@ -75,8 +77,7 @@ record FailureWords(Layer layer, LayerGuide guide, Cluster cluster) {
           "If its node fails, the layer is unavailable until the node is back"
               + (isUsedByReplica() ? "; its data is replicated to the other nodes." : ".");
       case Mobility.MovesWith(var base) -> taken(base, joined(cluster.nodesOf(base)));
-      case Mobility.Shared _
-          when layer instanceof Layer.Address && cluster.isWithoutStorage(layer) ->
+      case Mobility.Shared _ when layer instanceof Vip && cluster.isWithoutStorage(layer) ->
           "If its node fails, keepalived moves the address to another of %s, in both failover modes."
               .formatted(joined(cluster.nodesOf(layer)));
       case Mobility.Shared(var base) ->
@@ -89,7 +90,7 @@ record FailureWords(Layer layer, LayerGuide guide, Cluster cluster) {
     };
   }
 
-  private String taken(Layer.Drbd base, String nodes) {
+  private String taken(Drbd base, String nodes) {
     if (cluster.isSingle(base)) {
       return "If "
           + nodes
@@ -115,7 +116,7 @@ record FailureWords(Layer layer, LayerGuide guide, Cluster cluster) {
   /** Whether a layer over it is replicated to other nodes. */
   private boolean isUsedByReplica() {
     return cluster.upFrom(layer).stream()
-        .anyMatch(above -> above instanceof Layer.Drbd resource && !cluster.isSingle(resource));
+        .anyMatch(above -> above instanceof Drbd resource && !cluster.isSingle(resource));
   }
 
   static String joined(List<NodeName> nodes) {

@@ -2,9 +2,18 @@ package io.cairn.view.explain;
 
 import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
+import io.cairn.graph.Guest;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
+import io.cairn.graph.LvmLayer;
 import io.cairn.graph.Neighbors;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NetworkName;
 import io.cairn.graph.name.NodeName;
@@ -143,27 +152,27 @@ public sealed interface Fault {
      */
     boolean serves(Layer layer, Cluster cluster) {
       return switch (layer) {
-        case Layer.Address address ->
+        case Vip address ->
             address
                 .sites()
                 .networkOn(node)
                 .map(this::carries)
                 .orElseGet(
                     () -> cluster.node(node).ssh().address().filter(this::carries).isPresent());
-        case Layer.Guest guest -> guest.nics().stream().anyMatch(one -> carries(one.network()));
+        case Guest guest -> guest.nics().stream().anyMatch(one -> carries(one.network()));
         case Application service ->
             cluster.floatingIp(service).isEmpty()
                 && Neighbors.in(cluster).consumers(service).stream()
-                    .noneMatch(Layer.Address.class::isInstance)
+                    .noneMatch(Vip.class::isInstance)
                 && cluster.node(node).ssh().address().filter(this::carries).isPresent();
-        case Layer.Existing _,
-            Layer.Partition _,
-            Layer.Raid _,
+        case ExistingLayer _,
+            Partition _,
+            Raid _,
             Luks _,
-            Layer.Lvm _,
-            Layer.Drbd _,
-            Layer.FileSystem _,
-            Layer.Top _ ->
+            LvmLayer _,
+            Drbd _,
+            FileSystem _,
+            TopLayer _ ->
             false;
       };
     }

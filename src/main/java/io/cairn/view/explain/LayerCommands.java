@@ -7,11 +7,23 @@ import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Application;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.Export;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
+import io.cairn.graph.LvmLayer;
 import io.cairn.graph.Neighbors;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.ThinVolume;
 import io.cairn.graph.Timer;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.Vip;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
+import io.cairn.graph.Volume;
 import io.cairn.graph.storage.FileSystemFormat;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -36,7 +48,7 @@ record LayerCommands(Layer layer, Cluster cluster, Engines engines) {
         .resource()
         .filter(base -> !cluster.isSingle(base))
         .ifPresent(base -> uses.addAll(moving(base)));
-    if (layer instanceof Layer.Address && cluster.isWithoutStorage(layer)) {
+    if (layer instanceof Vip && cluster.isWithoutStorage(layer)) {
       uses.add(new Use("cairn move " + name + " NODE", "moves the address to that node"));
     }
     keptBy(layer).ifPresent(kept -> uses.add(snapshot(kept)));
@@ -47,8 +59,8 @@ record LayerCommands(Layer layer, Cluster cluster, Engines engines) {
             layer.isExisting()
                 ? "removes Cairn's layers over it, and leaves " + name + " unchanged"
                 : layer instanceof Application
-                        || layer instanceof Layer.Export
-                        || layer instanceof Layer.Address
+                        || layer instanceof Export
+                        || layer instanceof Vip
                         || layer instanceof Timer
                     ? "removes it and all layers over it, and keeps the data below"
                     : "removes it, its data and all layers over it"));
@@ -58,7 +70,7 @@ record LayerCommands(Layer layer, Cluster cluster, Engines engines) {
   /** The description of a clone; empty if the layer cannot be cloned. */
   private Optional<String> copied() {
     Optional<Layer> below = cluster.lowerLayers(layer).stream().findFirst();
-    if (layer instanceof Layer.Top
+    if (layer instanceof TopLayer
         && engines
             .of(layer, Workload.class)
             .flatMap(engine -> engine.snapshotSource(layer, cluster))
@@ -66,15 +78,14 @@ record LayerCommands(Layer layer, Cluster cluster, Engines engines) {
             .isPresent()) {
       return Optional.of("clones it to a new container");
     }
-    boolean isOnThinVolume = below.filter(Layer.ThinVolume.class::isInstance).isPresent();
-    return layer instanceof Layer.FileSystem && !isBtrfs(layer) && isOnThinVolume
+    boolean isOnThinVolume = below.filter(ThinVolume.class::isInstance).isPresent();
+    return layer instanceof FileSystem && !isBtrfs(layer) && isOnThinVolume
         ? Optional.of("clones it, with its contents, to a new file system")
         : Optional.empty();
   }
 
   private static boolean isBtrfs(Layer layer) {
-    return layer instanceof Layer.FileSystem fileSystem
-        && fileSystem.format() == FileSystemFormat.BTRFS;
+    return layer instanceof FileSystem fileSystem && fileSystem.format() == FileSystemFormat.BTRFS;
   }
 
   private Use snapshot(Layer kept) {
@@ -88,37 +99,36 @@ record LayerCommands(Layer layer, Cluster cluster, Engines engines) {
       return Optional.empty();
     }
     return switch (kept) {
-      case Layer.FileSystem _ ->
+      case FileSystem _ ->
           isBtrfs(kept)
               ? Optional.of(kept)
               : cluster.lowerLayers(kept).stream()
                   .findFirst()
                   .flatMap(this::keptBy)
-                  .map(of -> of instanceof Layer.Drbd ? of : kept);
-      case Layer.Volume _ ->
+                  .map(of -> of instanceof Drbd ? of : kept);
+      case Volume _ ->
           Neighbors.in(cluster).consumers(kept).stream()
-                  .filter(Layer.Drbd.class::isInstance)
-                  .allMatch(above -> isOnVolumes((Layer.Drbd) above))
+                  .filter(Drbd.class::isInstance)
+                  .allMatch(above -> isOnVolumes((Drbd) above))
               ? Optional.of(kept)
               : Optional.empty();
-      case Layer.Drbd resource -> isOnVolumes(resource) ? Optional.of(resource) : Optional.empty();
-      case Layer.Machine _ when !VmDisks.further(kept, cluster).isEmpty() -> Optional.of(kept);
-      case Layer.Top _ ->
+      case Drbd resource -> isOnVolumes(resource) ? Optional.of(resource) : Optional.empty();
+      case VirtualMachine _ when !VmDisks.further(kept, cluster).isEmpty() -> Optional.of(kept);
+      case TopLayer _ ->
           engines
               .of(kept, Workload.class)
               .flatMap(engine -> engine.snapshotSource(kept, cluster))
               .flatMap(below -> below.equals(kept) ? Optional.of(kept) : keptBy(below));
-      case Layer.Existing _, Layer.Partition _, Layer.Raid _, Luks _, Layer.Lvm _ ->
-          Optional.empty();
+      case ExistingLayer _, Partition _, Raid _, Luks _, LvmLayer _ -> Optional.empty();
     };
   }
 
   /** All replicas are restored together, so each must be on a logical volume. */
-  private boolean isOnVolumes(Layer.Drbd resource) {
+  private boolean isOnVolumes(Drbd resource) {
     return cluster.downFrom(resource).stream()
-        .filter(Layer.Drbd.class::isInstance)
+        .filter(Drbd.class::isInstance)
         .flatMap(lower -> cluster.upFrom(lower).stream())
-        .filter(Layer.Drbd.class::isInstance)
+        .filter(Drbd.class::isInstance)
         .allMatch(
             one ->
                 cluster.nodesOf(one).stream()
@@ -127,11 +137,10 @@ record LayerCommands(Layer layer, Cluster cluster, Engines engines) {
 
   private boolean isVolumeOrReplica(Below.Backing ground) {
     return ground instanceof Below.OnLayer(var name)
-        && (cluster.layer(name) instanceof Layer.Volume
-            || cluster.layer(name) instanceof Layer.Drbd);
+        && (cluster.layer(name) instanceof Volume || cluster.layer(name) instanceof Drbd);
   }
 
-  private List<Use> moving(Layer.Drbd base) {
+  private List<Use> moving(Drbd base) {
     List<Use> uses = new ArrayList<>();
     if (!base.isShared()) {
       uses.add(

@@ -2,7 +2,7 @@ package io.cairn.view.explain;
 
 import io.cairn.diagnostic.Code;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.node.Fencing;
@@ -24,7 +24,7 @@ record PacemakerPrediction(Baseline baseline, List<NodeName> members) {
         cluster.layers().values().stream()
             .filter(
                 layer ->
-                    layer instanceof Layer.Drbd resource
+                    layer instanceof Drbd resource
                         && cluster.failover(resource) == Failover.AUTOMATIC)
             .flatMap(resource -> cluster.nodesOf(resource).stream())
             .distinct()
@@ -85,7 +85,7 @@ record PacemakerPrediction(Baseline baseline, List<NodeName> members) {
   }
 
   /** The reason to doubt that a resource would start on that node. */
-  Optional<String> doubt(Layer.Drbd resource, NodeName node) {
+  Optional<String> doubt(Drbd resource, NodeName node) {
     return baseline.obstacles().stream()
         .flatMap(all -> all.automatic(resource, node))
         .map(finding -> "of %s (%s)".formatted(finding.code(), finding.title()))

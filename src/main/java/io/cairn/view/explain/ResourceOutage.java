@@ -4,7 +4,10 @@ import static io.cairn.view.explain.FailureWords.joined;
 
 import io.cairn.diagnostic.Code;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.Guest;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Failover;
 import io.cairn.graph.storage.DrbdOptions;
@@ -19,7 +22,7 @@ import java.util.Optional;
  *
  * @param resource of three replicas, the stacked resource; of a group, the first member
  */
-record ResourceOutage(Baseline baseline, PacemakerPrediction pacemaker, Layer.Drbd resource) {
+record ResourceOutage(Baseline baseline, PacemakerPrediction pacemaker, Drbd resource) {
   Optional<Consequence> of(Fault fault) {
     NodeName node = fault.node();
     boolean votes = isAutomatic() && pacemaker.votes(node);
@@ -230,7 +233,7 @@ record ResourceOutage(Baseline baseline, PacemakerPrediction pacemaker, Layer.Dr
   /** Pacemaker watches only the networks of floating IPs, containers and VMs (AgentSettings). */
   private boolean isWatched(Fault.Link link) {
     return cluster().movingWith(resource).stream()
-        .filter(layer -> layer instanceof Layer.Address || layer instanceof Layer.Guest)
+        .filter(layer -> layer instanceof Vip || layer instanceof Guest)
         .anyMatch(layer -> link.serves(layer, cluster()));
   }
 
@@ -249,7 +252,7 @@ record ResourceOutage(Baseline baseline, PacemakerPrediction pacemaker, Layer.Dr
         .toList();
   }
 
-  private boolean replicatesOver(Fault.Link link, Layer.Drbd member) {
+  private boolean replicatesOver(Fault.Link link, Drbd member) {
     return member
         .network()
         .filter(name -> cluster().network(name).isOn(link.node()))
@@ -316,23 +319,23 @@ record ResourceOutage(Baseline baseline, PacemakerPrediction pacemaker, Layer.Dr
     return cluster().nodesOf(lower());
   }
 
-  private Layer.Drbd lower() {
-    return (Layer.Drbd) cluster().lowestOf(resource);
+  private Drbd lower() {
+    return (Drbd) cluster().lowestOf(resource);
   }
 
   private boolean isInPair(NodeName node) {
     return pair().contains(node);
   }
 
-  private List<Layer.Drbd> members() {
+  private List<Drbd> members() {
     return cluster().groupOf(resource).members();
   }
 
-  private List<Layer.Drbd> replicasOn(NodeName node) {
+  private List<Drbd> replicasOn(NodeName node) {
     return cluster().groupOf(isInPair(node) ? lower() : resource).members();
   }
 
-  private Layer.Drbd between(NodeName one, NodeName other) {
+  private Drbd between(NodeName one, NodeName other) {
     return isInPair(one) && isInPair(other) ? lower() : resource;
   }
 

@@ -3,6 +3,7 @@ package io.cairn.view.explain;
 import io.cairn.engine.Context;
 import io.cairn.engine.Engines;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.ClusterName;
@@ -71,7 +72,7 @@ public record Risks(ClusterName cluster, boolean isLive, List<Scenario> scenario
         new GlusterOutage(baseline, volume).of(fault).ifPresent(all::add);
       } else if (ActiveActiveOutage.isBase(layer, cluster)) {
         new ActiveActiveOutage(baseline, layer).of(fault).ifPresent(all::add);
-      } else if (layer instanceof Layer.Drbd resource
+      } else if (layer instanceof Drbd resource
           && cluster.nodesOf(resource).size() > 1
           && cluster.groupOf(resource).first().equals(resource)
           && cluster.thirdCopyOf(resource).isEmpty()) {

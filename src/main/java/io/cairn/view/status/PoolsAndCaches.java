@@ -2,6 +2,7 @@ package io.cairn.view.status;
 
 import io.cairn.engine.LayerState;
 import io.cairn.graph.Layer;
+import io.cairn.graph.ThinPool;
 import io.cairn.view.LayerWords;
 import io.cairn.view.terminal.Prose;
 import io.cairn.view.terminal.Screen;
@@ -41,7 +42,7 @@ record PoolsAndCaches(Status status, Screen screen) {
           case ABSENT, UNKNOWN -> false;
         };
     return isThere
-        && (layer instanceof Layer.ThinPool
+        && (layer instanceof ThinPool
             ? state.fill().isPresent()
             : LayerWords.cache(layer).isPresent());
   }

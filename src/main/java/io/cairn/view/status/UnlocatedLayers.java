@@ -5,6 +5,7 @@ import io.cairn.engine.LayerState;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Mobility;
 import io.cairn.graph.Timer;
+import io.cairn.graph.TopLayer;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -41,7 +42,7 @@ record UnlocatedLayers(List<Layer> layers, Health health) {
       case Mobility.MovesWith(var resource) ->
           known(status, resource).noneMatch(LayerState::isInUse);
       case Mobility.Fixed _, Mobility.Shared _ ->
-          layer instanceof Layer.Top && known(status, layer).noneMatch(LayerState::isInUse);
+          layer instanceof TopLayer && known(status, layer).noneMatch(LayerState::isInUse);
     };
   }
 

@@ -9,6 +9,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.ProblemCode;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.policy.Backup;
 import java.util.List;
@@ -163,7 +164,7 @@ final class InputFormsTest {
 
   @Test
   void hostAndPortAreNoCommand() {
-    Layer.Service db = (Layer.Service) layer(with("ready", "localhost:5432"), "db");
+    Service db = (Service) layer(with("ready", "localhost:5432"), "db");
     assertThat(db.ready().orElseThrow().endpoint())
         .hasValueSatisfying(
             endpoint -> {

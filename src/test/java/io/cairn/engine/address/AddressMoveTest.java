@@ -6,7 +6,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.Stack;
 import io.cairn.engine.pacemaker.PacemakerEngine;
 import io.cairn.engine.service.ServiceEngine;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Host;
 import io.cairn.host.ScriptOutcome;
@@ -47,7 +47,7 @@ final class AddressMoveTest {
         .node("n2")
         .reply("service:web", serviceOnN2)
         .reply("address:ip", "active enabled success\n");
-    return new AddressMove((Layer.Address) stack.layer("ip"), stack.context());
+    return new AddressMove((Vip) stack.layer("ip"), stack.context());
   }
 
   @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.engine.ScratchRoot;
 import io.cairn.engine.Stack;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +22,7 @@ final class ForeignKeepalivedTest {
   ip: { type: vip, over: web, network: lan, address: 10.1.0.3/24 }
   """);
     Step start =
-        new SharedAddress((Layer.Address) stack.layer("ip"), stack.context())
+        new SharedAddress((Vip) stack.layer("ip"), stack.context())
             .start(new NodeName("n1"), List.of(), "");
     String script =
         """

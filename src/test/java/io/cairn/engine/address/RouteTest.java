@@ -6,7 +6,7 @@ import io.cairn.engine.FakePrograms;
 import io.cairn.engine.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ final class RouteTest {
    */
   private String loop(String checks, int run, String held) throws IOException {
     Stack stack = stack(ROUTE);
-    Layer.Address ip = (Layer.Address) stack.layer("ip");
+    Vip ip = (Vip) stack.layer("ip");
     FakePrograms node =
         new FakePrograms(root)
             .with("ip", "echo " + held)

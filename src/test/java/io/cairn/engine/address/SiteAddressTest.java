@@ -7,7 +7,7 @@ import io.cairn.engine.Engine;
 import io.cairn.engine.Stack;
 import io.cairn.engine.service.ServiceEngine;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ final class SiteAddressTest {
             db:   { type: service, over: [data, ip], unit: db.service, ready: 7000 }
           """);
   private final Cluster cluster = stack.context().cluster();
-  private final Layer.Address ip = (Layer.Address) stack.layer("ip");
+  private final Vip ip = (Vip) stack.layer("ip");
   private final NodeName dr = new NodeName("dr");
 
   @Test

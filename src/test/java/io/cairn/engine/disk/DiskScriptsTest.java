@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.engine.step.Command;
 import io.cairn.graph.Below;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Partition;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.unit.Size;
@@ -50,8 +50,8 @@ class DiskScriptsTest {
     assertThat(file.toFile().setExecutable(true)).isTrue();
   }
 
-  private static Layer.Partition partition(String name, Optional<Size> size) {
-    return new Layer.Partition(
+  private static Partition partition(String name, Optional<Size> size) {
+    return new Partition(
         new LayerName(name), new Below.OnDisk(new DevicePath("/dev/sda")), List.of(), size);
   }
 
@@ -64,7 +64,7 @@ class DiskScriptsTest {
     return said;
   }
 
-  private String make(Layer.Partition layer) throws Exception {
+  private String make(Partition layer) throws Exception {
     return run(DISK.further(layer));
   }
 

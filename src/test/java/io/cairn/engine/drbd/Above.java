@@ -8,6 +8,7 @@ import io.cairn.engine.Shrinking;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
@@ -24,7 +25,7 @@ public record Above() implements FakeLayerEngine, BlockConsumer {
 
   @Override
   public boolean owns(Layer layer) {
-    return !(layer instanceof Layer.Drbd);
+    return !(layer instanceof Drbd);
   }
 
   @Override

@@ -12,7 +12,7 @@ import io.cairn.engine.drbd.plan.SplitBrain;
 import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;
 import java.util.List;
@@ -72,8 +72,7 @@ public class DrbdEngineTest {
   void writesTheUnitsThatAReviewerHasSeen() {
     Stack stack = Nodes.blank();
     String text =
-        DrbdUnits.files(
-                (Layer.Drbd) stack.layer("r0"), new NodeName("n1"), stack.context().cluster())
+        DrbdUnits.files((Drbd) stack.layer("r0"), new NodeName("n1"), stack.context().cluster())
             .stream()
             .map(file -> "== " + file.path() + "\n" + file.text() + "\n")
             .collect(Collectors.joining());
@@ -480,7 +479,7 @@ public class DrbdEngineTest {
   @Test
   void resolvesASplitBrainInFavourOfOneSide() {
     Context context = splitBrain().context();
-    Layer.Drbd r0 = (Layer.Drbd) splitBrain().layer("r0");
+    Drbd r0 = (Drbd) splitBrain().layer("r0");
     SplitBrain split = ENGINE.splitBrain(r0, context).orElseThrow();
     Golden.check("drbd/resolve.txt", brief(ENGINE.resolve(r0, split, N1, context)));
   }
@@ -543,7 +542,7 @@ public class DrbdEngineTest {
   @Test
   void movesFailsOverAndRejoinsWithTheseSteps() {
     Context context = built().context();
-    Layer.Drbd r0 = (Layer.Drbd) built().layer("r0");
+    Drbd r0 = (Drbd) built().layer("r0");
     List<Step> steps = new java.util.ArrayList<>(ENGINE.stop(r0, N1, context));
     steps.addAll(ENGINE.start(r0, N2, context));
     steps.addAll(ENGINE.failoverStart(r0, N2, context));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.engine.FakePrograms;
 import io.cairn.engine.LayerState;
 import io.cairn.engine.Stack;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ final class ReplicaLagTest {
   private final Path root;
   private final ReplicaLag lag =
       new ReplicaLag(
-          (Layer.Drbd)
+          (Drbd)
               Stack.file(
                       """
     cluster: dr

@@ -12,7 +12,7 @@ import io.cairn.engine.Stack;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.stream.Stream;
@@ -229,7 +229,7 @@ final class ExportPlanTest {
     assertThat(new ExportEngine().check(cluster))
         .extracting(Finding::code)
         .containsExactly("EXPORT-06");
-    assertThat(LostWrites.initiatorWarning((Layer.Drbd) stack.layer("r0"), cluster).orElseThrow())
+    assertThat(LostWrites.initiatorWarning((Drbd) stack.layer("r0"), cluster).orElseThrow())
         .contains("iqn.2026-01.com.example:a");
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.engine.Stack;
 import io.cairn.engine.step.Guard;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.unit.Size;
 import java.io.IOException;
@@ -35,7 +35,7 @@ class FileSystemExtentTest {
     this.bin = bin;
   }
 
-  private static Layer.FileSystem layer(String format) {
+  private static FileSystem layer(String format) {
     Stack stack =
         Stack.of(
             """
@@ -44,7 +44,7 @@ class FileSystemExtentTest {
             f: { type: %s, over: v, mount: /srv/f }
             """
                 .formatted(format));
-    return (Layer.FileSystem) stack.layer("f");
+    return (FileSystem) stack.layer("f");
   }
 
   private boolean holds(String format, String tool, String says) throws IOException {

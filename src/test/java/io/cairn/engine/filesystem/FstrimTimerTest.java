@@ -7,7 +7,7 @@ import io.cairn.engine.Stack;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +67,7 @@ class FstrimTimerTest {
   @Test
   void goesWithTheLastFileSystem() {
     Stack stack = setUp();
-    Layer.FileSystem shop = (Layer.FileSystem) stack.layer("shop");
+    FileSystem shop = (FileSystem) stack.layer("shop");
 
     assertThat(on(stack).end(shop, facts(stack), _ -> false)).isEmpty();
     assertThat(on(stack).end(shop, facts(stack), _ -> true))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.engine.ScratchRoot;
 import io.cairn.engine.Stack;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,7 @@ final class WelcomePagesTest {
   page; touch /var/www/.mine; delete beside
   mount -t tmpfs none /var/www; page; delete mounted
   """
-            .formatted(WelcomePages.deletion((Layer.FileSystem) www));
+            .formatted(WelcomePages.deletion((FileSystem) www));
     assertThat(new ScratchRoot(directory).run(script).lines())
         .containsExactly("alone: 0", "changed: 2", "beside: 3", "mounted: 2");
   }

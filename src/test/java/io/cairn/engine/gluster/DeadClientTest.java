@@ -7,7 +7,7 @@ import io.cairn.engine.Health;
 import io.cairn.engine.Stack;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.GlusterMount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +55,7 @@ final class DeadClientTest {
 
   private static ClientMount survey(FakePrograms node) throws IOException {
     Stack stack = Stack.file(Files.readString(FILE));
-    var layer = (Layer.GlusterMount) stack.layer("www");
+    var layer = (GlusterMount) stack.layer("www");
     stack
         .node("web1")
         .mount("/srv/www", "web1:/www", "fuse.glusterfs", "rw")

@@ -7,7 +7,7 @@ import io.cairn.engine.Stack;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,8 +39,7 @@ class BtrfsRestoreTest {
   private String run(String scenario) throws IOException {
     Stack stack = Stack.of(LAYER).with(new LxcEngine());
     var set =
-        new SnapshotSet(
-            (Layer.FileSystem) stack.layer("data"), new NodeName("n1"), stack.context());
+        new SnapshotSet((FileSystem) stack.layer("data"), new NodeName("n1"), stack.context());
     SnapshotName name = new SnapshotName("good");
     node.write("create", script(set.create(name)));
     node.write("restore", script(set.restore(name).getFirst()));

@@ -12,7 +12,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import io.cairn.graph.Sha256;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -216,7 +216,7 @@ final class ContainerContentsTest {
   }
 
   private Stack stack(String keys) {
-    String probe = ContentFacts.probe((Layer.Lxc) stack(keys, "", "").layer("box")).script();
+    String probe = ContentFacts.probe((Lxc) stack(keys, "", "").layer("box")).script();
     return stack(keys, run("(set +eu\n" + probe + "\n)"), "state RUNNING\nunit active\n");
   }
 

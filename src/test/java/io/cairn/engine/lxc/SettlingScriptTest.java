@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.engine.Stack;
 import io.cairn.engine.Unprivileged;
 import io.cairn.engine.step.Command;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Lxc;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is written into a container's root file system, which has no program that works. */
 class SettlingScriptTest {
-  private static final Layer.Lxc WEB =
-      (Layer.Lxc)
+  private static final Lxc WEB =
+      (Lxc)
           Stack.of(
                   """
                   r0: { type: drbd, over: /dev/disk/by-id/virtio-store1, nodes: [n1, n2], prefer: n1 }

@@ -6,7 +6,7 @@ import io.cairn.engine.Stack;
 import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ class SnapshotSetTest {
                 """)
             .with(new LxcEngine());
     Step restore =
-        new SnapshotSet((Layer.FileSystem) stack.layer("store1"), N1, stack.context())
+        new SnapshotSet((FileSystem) stack.layer("store1"), N1, stack.context())
             .restore(new SnapshotName("good")).stream()
                 .filter(step -> step.id().equals("store1/restore-good@n1"))
                 .findFirst()

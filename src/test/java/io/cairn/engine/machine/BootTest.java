@@ -8,7 +8,7 @@ import io.cairn.engine.LayerState;
 import io.cairn.engine.Stack;
 import io.cairn.engine.Unprivileged;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ class BootTest {
   }
 
   private static String domain(Stack stack) {
-    Layer.Machine web = (Layer.Machine) stack.layer("web");
+    VirtualMachine web = (VirtualMachine) stack.layer("web");
     return new DomainXml(
             web, stack.context().cluster(), VmDisk.of(web, N1, stack.context()), List.of(), true)
         .text();

@@ -12,7 +12,7 @@ import io.cairn.engine.lvm.LvmEngine;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.operate.Destroy;
@@ -44,7 +44,7 @@ final class FurtherDisksTest {
   private static Stack running(String layers, String reply) {
     Stack before = stack(LAYERS);
     Stack stack = stack(layers);
-    String id = new VmPaths((Layer.Machine) stack.layer("web")).id(stack.context().cluster());
+    String id = new VmPaths((VirtualMachine) stack.layer("web")).id(stack.context().cluster());
     stack
         .node("n1")
         .filesOf(ENGINE.plan(before.context()), "n1")
@@ -54,7 +54,7 @@ final class FurtherDisksTest {
   }
 
   private static String definition(Stack stack) {
-    Layer.Machine web = (Layer.Machine) stack.layer("web");
+    VirtualMachine web = (VirtualMachine) stack.layer("web");
     NodeName node = new NodeName("n1");
     Context context = stack.context();
     return Hypervisor.of(web, context.cluster())
@@ -77,7 +77,7 @@ final class FurtherDisksTest {
   void theUnitWaitsForEachVolumeGroup() {
     Stack stack = stack(LAYERS);
     assertThat(
-            VmUnit.file((Layer.Machine) stack.layer("web"), stack.context().cluster())
+            VmUnit.file((VirtualMachine) stack.layer("web"), stack.context().cluster())
                 .text()
                 .lines())
         .contains(

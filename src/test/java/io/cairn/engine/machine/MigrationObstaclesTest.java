@@ -3,7 +3,8 @@ package io.cairn.engine.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.engine.Stack;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -31,8 +32,8 @@ final class MigrationObstaclesTest {
 
     assertThat(
             MigrationObstacles.declared(
-                    (Layer.Machine) stack.layer("web"),
-                    (Layer.Drbd) stack.layer("r0"),
+                    (VirtualMachine) stack.layer("web"),
+                    (Drbd) stack.layer("r0"),
                     stack.context().cluster())
                 .orElse(null))
         .isEqualTo(obstacle);
@@ -60,7 +61,7 @@ final class MigrationObstaclesTest {
 
     assertThat(
             MigrationObstacles.observed(
-                    (Layer.Machine) stack.layer("web"),
+                    (VirtualMachine) stack.layer("web"),
                     new NodeName("n1"),
                     new NodeName("n2"),
                     stack.context())
@@ -71,7 +72,7 @@ final class MigrationObstaclesTest {
   @Test
   void aMissingPackageIsLeftToApply() {
     Stack stack = Stack.of(LAYERS).withDrbd(Map.of("r0", "n1")).with(new VmEngine());
-    Layer.Machine web = (Layer.Machine) stack.layer("web");
+    VirtualMachine web = (VirtualMachine) stack.layer("web");
     Libvirt.packages(web).forEach(name -> stack.node("n1").installed(name, "10.0"));
     stack.node("n1").reply("machine:run:web", "state running");
     stack.node("n2");

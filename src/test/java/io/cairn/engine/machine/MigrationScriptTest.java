@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.engine.FakePrograms;
 import io.cairn.engine.Stack;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import java.io.IOException;
@@ -173,8 +174,8 @@ final class MigrationScriptTest {
             """);
     String script =
         new LiveMigration(
-                (Layer.Machine) stack.layer("web"),
-                (Layer.Drbd) stack.layer("r0"),
+                (VirtualMachine) stack.layer("web"),
+                (Drbd) stack.layer("r0"),
                 new NodeName("n1"),
                 new NodeName("n2"),
                 IpAddress.parse("10.0.254.2").orElseThrow(),

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.engine.Stack;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
 import io.cairn.graph.MacAddress;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class NicsTest {
               """)
           .withDrbd(Map.of("r0", "n1"));
   private final Cluster cluster = stack.context().cluster();
-  private final Layer.Machine web = (Layer.Machine) stack.layer("web");
+  private final VirtualMachine web = (VirtualMachine) stack.layer("web");
   private final List<String> macs =
       web.nics().stream().map(nic -> nic.mac(web.name(), cluster)).toList();
 

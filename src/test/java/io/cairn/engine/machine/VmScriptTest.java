@@ -6,7 +6,7 @@ import io.cairn.engine.FakePrograms;
 import io.cairn.engine.Stack;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VirtualMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,7 +116,7 @@ class VmScriptTest {
                 """)
             .withDrbd(Map.of("r0", "n1"))
             .with(engine);
-    ManagedFile unit = VmUnit.file((Layer.Machine) stack.layer("web"), stack.context().cluster());
+    ManagedFile unit = VmUnit.file((VirtualMachine) stack.layer("web"), stack.context().cluster());
     String lines =
         """
         ExecStopPost=-/bin/sh /usr/local/lib/cairn/machine.sh shut-down web

@@ -8,7 +8,7 @@ import io.cairn.cluster.ParseResult;
 import io.cairn.engine.fact.FailureSimulation;
 import io.cairn.engine.step.Guard;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -139,7 +139,7 @@ class DecisionsTest {
     for (NodeName node : members.nodes()) {
       told.append(dies(node, members, begun));
     }
-    Layer.Drbd first = members.resources().getFirst();
+    Drbd first = members.resources().getFirst();
     NodeName home = first.prefer().orElseThrow();
     String failure = "--op-inject=" + Cib.id(first) + "_monitor_10000@" + home + "=1";
     told.append(
@@ -277,7 +277,7 @@ class DecisionsTest {
     return folder.resolve("failed" + times + ".xml");
   }
 
-  private static List<NodeName> others(Layer.Drbd of, NodeName home, Members members) {
+  private static List<NodeName> others(Drbd of, NodeName home, Members members) {
     return members.cluster().nodesOf(of).stream().filter(node -> !node.equals(home)).toList();
   }
 

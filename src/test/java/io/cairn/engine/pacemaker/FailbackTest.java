@@ -12,6 +12,7 @@ import io.cairn.engine.ScratchRoot;
 import io.cairn.engine.Stack;
 import io.cairn.engine.fact.AdminState;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
@@ -51,7 +52,7 @@ class FailbackTest {
             Stack.of(LAYERS).context().cluster(),
             PlanCasesTest.context(Path.of("src/test/resources/cases/plan/xen/new")).cluster())) {
       for (Layer layer : cluster.bottomUp()) {
-        if (layer instanceof Layer.Drbd resource) {
+        if (layer instanceof Drbd resource) {
           new Failback(new Members(cluster))
               .checks(resource, cluster.nodesOf(resource).getFirst(), AllEngines.build())
               .forEach(check -> checked.addAll(check.codes()));

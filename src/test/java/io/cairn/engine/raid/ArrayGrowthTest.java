@@ -8,7 +8,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.Health;
 import io.cairn.engine.Stack;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Raid;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
 import java.util.List;
@@ -282,8 +282,8 @@ class ArrayGrowthTest {
                 3 * (Size.parse("40G").orElseThrow().bytes() - OFFSET * 512 + 3 * (512L << 10))));
   }
 
-  private static Layer.Raid layer(Stack stack) {
-    return (Layer.Raid) stack.layer("hdd");
+  private static Raid layer(Stack stack) {
+    return (Raid) stack.layer("hdd");
   }
 
   @Test

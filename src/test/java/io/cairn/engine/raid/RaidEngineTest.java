@@ -13,7 +13,7 @@ import io.cairn.engine.Stack;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Raid;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
@@ -286,7 +286,7 @@ class RaidEngineTest {
     stack.node("n1").file("/var/lib/cairn/raid/hdd.wiping", A + "\n" + B + "\n");
     assertThat(codes(stack)).isEmpty();
     assertThat(ENGINE.plan(stack.context()).getFirst().commands())
-        .contains(RaidProbes.wiping((Layer.Raid) stack.layer("hdd")).end());
+        .contains(RaidProbes.wiping((Raid) stack.layer("hdd")).end());
   }
 
   @Test

@@ -16,7 +16,7 @@ import io.cairn.engine.lxc.LxcEngine;
 import io.cairn.engine.machine.VmEngine;
 import io.cairn.engine.service.ServiceEngine;
 import io.cairn.engine.systemd.UnitStates;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import java.nio.file.Path;
@@ -183,8 +183,8 @@ final class ReadinessProbeTest {
     return state.health() + " " + state.detail();
   }
 
-  private static Layer.Service service(String ready) {
-    return (Layer.Service) stack(SERVICE + ", ready: " + ready).layer("x");
+  private static Service service(String ready) {
+    return (Service) stack(SERVICE + ", ready: " + ready).layer("x");
   }
 
   private static Optional<HealthCheck> check(Monitored engine, String keys) {

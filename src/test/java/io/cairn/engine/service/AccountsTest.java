@@ -9,7 +9,7 @@ import io.cairn.engine.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.node.NodeEngine;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.plan.Plan;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -166,7 +166,7 @@ final class AccountsTest {
             .withDrbd(Map.of("r0", "n1"))
             .with(new FileSystemEngine())
             .with(new ServiceEngine());
-    Layer.Service layer = (Layer.Service) stack.layer("db");
+    Service layer = (Service) stack.layer("db");
     String probe = Ids.probe(layer, ServiceUnit.mounts(layer, stack.context().cluster()));
     history.keySet().forEach(node -> stack.node(node).reply("service:db", ask(node, probe)));
     return stack.context();

@@ -10,7 +10,7 @@ import io.cairn.engine.ScratchRoot;
 import io.cairn.engine.Stack;
 import io.cairn.engine.fact.Probe;
 import io.cairn.engine.filesystem.FileSystemEngine;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.proposal.MountInspection;
 import io.cairn.shell.Shell;
@@ -274,8 +274,8 @@ final class DataPathsTest {
         .with(new ServiceEngine());
   }
 
-  private Layer.Service db() {
-    return (Layer.Service) stack.layer("db");
+  private Service db() {
+    return (Service) stack.layer("db");
   }
 
   private List<String> findings(String active, String standby) {

@@ -11,7 +11,7 @@ import io.cairn.engine.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.view.status.Status;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ final class DriftTest {
   }
 
   private Stack.NodeFactsBuilder node(String name, String changes) {
-    Layer.Service db = (Layer.Service) stack.layer("db");
+    Service db = (Service) stack.layer("db");
     Step put =
         Step.node("test", "put", new NodeName(name))
             .runs(Command.put(ServiceUnit.file(db, stack.context().cluster())))

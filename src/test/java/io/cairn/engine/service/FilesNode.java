@@ -7,7 +7,7 @@ import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.step.Action;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.plan.Plan;
 import io.cairn.shell.Shell;
 import java.nio.ByteBuffer;
@@ -80,7 +80,7 @@ final class FilesNode {
   }
 
   private static String probe(Stack stack) {
-    return "(set +eu\n" + FileChanges.probe((Layer.Service) stack.layer("app")).script() + "\n)\n";
+    return "(set +eu\n" + FileChanges.probe((Service) stack.layer("app")).script() + "\n)\n";
   }
 
   static Plan plan(Stack stack) {

@@ -7,7 +7,7 @@ import io.cairn.engine.ScratchRoot;
 import io.cairn.engine.Stack;
 import io.cairn.engine.step.Command;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +35,7 @@ final class MariadbGuardTest {
             data: { type: ext4, over: r0, mount: /srv/data }
             db:   { type: service, over: data, unit: mariadb }
             """);
-    Layer.Service db = (Layer.Service) stack.layer("db");
+    Service db = (Service) stack.layer("db");
     Cluster cluster = stack.context().cluster();
 
     String said =

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.engine.ScratchRoot;
 import io.cairn.engine.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 import java.nio.file.Path;
@@ -91,7 +91,7 @@ final class PostgresqlUpgradeTest {
             .withDrbd(Map.of("r0", "n1"))
             .with(new FileSystemEngine())
             .with(new ServiceEngine());
-    Layer.Service db = (Layer.Service) stack.layer("db");
+    Service db = (Service) stack.layer("db");
     String probe = "\n" + PostgresqlClusters.probe(db, stack.context().cluster());
     stack
         .node("n1")

@@ -5,7 +5,7 @@ import io.cairn.engine.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,7 @@ record ServiceNode(FakePrograms programs, String unit) {
   /** The step that follows from the probe, where the service's drop-in is in place. */
   Optional<Step> register() {
     Stack stack = stack();
-    var file = ServiceUnit.file((Layer.Service) stack.layer("db"), stack.context().cluster());
+    var file = ServiceUnit.file((Service) stack.layer("db"), stack.context().cluster());
     Step put = Step.node("test", "put", NODE).says("Put", "test").runs(Command.put(file)).build();
     stack.node("n1").reply("service:db", probe()).filesOf(List.of(put), "n1");
     return new ServiceEngine()
@@ -56,6 +56,6 @@ record ServiceNode(FakePrograms programs, String unit) {
 
   private ServicePlanner planner() {
     Stack stack = stack();
-    return new ServicePlanner((Layer.Service) stack.layer("db"), NODE, stack.context());
+    return new ServicePlanner((Service) stack.layer("db"), NODE, stack.context());
   }
 }

@@ -8,6 +8,7 @@ import io.cairn.engine.address.AddressEngine;
 import io.cairn.engine.lvm.LvmEngine;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
 import java.util.List;
@@ -35,7 +36,7 @@ final class ServiceOverVolumeTest {
 
   @Test
   void unitRequiresTheVolumeGroupAndTheAddress() {
-    assertThat(ServiceUnit.below((Layer.Service) stack.layer("tgt"), stack.context().cluster()))
+    assertThat(ServiceUnit.below((Service) stack.layer("tgt"), stack.context().cluster()))
         .isEqualTo("cairn-vg-vg.service cairn-address-vip.service");
   }
 

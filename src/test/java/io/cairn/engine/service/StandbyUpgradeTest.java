@@ -7,7 +7,7 @@ import io.cairn.engine.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import java.nio.file.Path;
 import java.util.Map;
@@ -98,7 +98,7 @@ final class StandbyUpgradeTest {
 
   @Test
   void aptRunsDpkgDirectlyOnceTheLastServiceIsGone() {
-    Layer.Service db = (Layer.Service) stack.layer("db");
+    Service db = (Service) stack.layer("db");
     Step forget = new ServicePlanner(db, new NodeName("n2"), stack.context()).forget();
     String remove = forget.commands().getLast().toShell() + "\nls /etc/apt/apt.conf.d\n";
     assertThat(run(remove + "rm " + ServiceUnit.path(db) + "\n" + remove + "upgrade true"))

@@ -6,6 +6,7 @@ import io.cairn.engine.Context;
 import io.cairn.engine.Health;
 import io.cairn.engine.LayerState;
 import io.cairn.graph.Layer;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
@@ -167,7 +168,7 @@ public record UnmetNeeds(List<Step> steps, Context context) {
   /** A volume group is shown as in use even if none of its volumes is active. */
   private boolean isStopped(LayerState state) {
     Layer layer = context.cluster().layer(state.layer());
-    return layer instanceof Layer.VolumeGroup
+    return layer instanceof VolumeGroup
         ? context.above(layer, state.node()).stream()
             .flatMap(volume -> states(volume.name(), state.node()).stream())
             .noneMatch(LayerState::isInUse)

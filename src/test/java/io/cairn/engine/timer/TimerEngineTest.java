@@ -12,7 +12,7 @@ import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.service.ServiceEngine;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Timer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
@@ -199,7 +199,7 @@ final class TimerEngineTest {
   @Test
   void theResourceAgentDoesNotSeeTheTimer() {
     Stack stack = stack(JOB);
-    assertThat(DrbdUnits.target((Layer.Drbd) stack.layer("r0"), stack.context().cluster()).text())
+    assertThat(DrbdUnits.target((Drbd) stack.layer("r0"), stack.context().cluster()).text())
         .contains("app.service")
         .doesNotContain("tidy");
   }

@@ -14,6 +14,7 @@ final class AgentDefaultsTest {
         new CibPrimitive(
             "site", "ocf", "apache", Map.of("configfile", file, "statusurl", "***"), false);
 
-    assertThat(((ManagedResource.Service) site.resource()).hasSettings()).isEqualTo(isSetting);
+    assertThat(((ManagedResource.SystemService) site.resource()).hasSettings())
+        .isEqualTo(isSetting);
   }
 }

@@ -3,6 +3,7 @@ package io.cairn.provider.lab;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Partition;
 import io.cairn.graph.name.ClusterName;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
@@ -42,7 +43,7 @@ final class Examples {
     for (String disk : disks) {
       LayerName layer = new LayerName("part" + layers.size());
       Below below = new Below.OnDisk(new DevicePath(disk));
-      layers.put(layer, new Layer.Partition(layer, below, List.of(NODE1, NODE2), Optional.empty()));
+      layers.put(layer, new Partition(layer, below, List.of(NODE1, NODE2), Optional.empty()));
     }
     return new Cluster(new ClusterName(name), nodes, networks, layers, Failover.MANUAL, hints);
   }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.Golden;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Partition;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.unit.Size;
 import io.cairn.view.Erp;
@@ -69,9 +69,9 @@ class DiagramTextTest {
     Below differing = new Below.PerNode(Map.of(NODE1, Erp.on("p1"), NODE2, other));
     return Erp.cluster(
         List.of(
-            new Layer.Partition(
+            new Partition(
                 Erp.layer("p1"), disk, List.of(NODE1), Optional.of(Size.mebibytes(10_240))),
-            new Layer.Partition(Erp.layer("p2"), disk, List.of(NODE1), Optional.empty()),
+            new Partition(Erp.layer("p2"), disk, List.of(NODE1), Optional.empty()),
             Erp.drbd("r0", differing, Erp.BOTH, NODE1),
             Erp.btrfs("store1", "r0"),
             Erp.lxc("mysql", "store1", "10.1.0.20/24"),

@@ -13,8 +13,8 @@ import io.cairn.engine.drbd.state.Metadata;
 import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.step.BlankDevice;
 import io.cairn.graph.Below;
-import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
+import io.cairn.graph.Volume;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.unit.Size;
 import java.util.ArrayList;
@@ -116,7 +116,7 @@ record BackingDiskRules(ResourceView view, Context context) {
     BlockDevices blocks = on.facts().node().blocks();
     boolean isNewVolume =
         context.cluster().below(view.declared(), on.node()) instanceof Below.OnLayer(var lower)
-            && context.cluster().layer(lower) instanceof Layer.Volume
+            && context.cluster().layer(lower) instanceof Volume
             && blocks.at(disk(on)).isEmpty();
     return view.file(on.node()).filter(_ -> isNewVolume && on.isUpToDate()).stream()
         .flatMap(file -> file.ends().stream())
@@ -284,7 +284,7 @@ record BackingDiskRules(ResourceView view, Context context) {
     return context.cluster().lowerLayers(view.declared()).stream()
         .anyMatch(
             lower ->
-                lower instanceof io.cairn.graph.Layer.Partition partition
+                lower instanceof io.cairn.graph.Partition partition
                     && partition.size().isPresent());
   }
 

@@ -9,7 +9,7 @@ import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.ReplicationLink;
 import io.cairn.engine.drbd.state.ResourceFile;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Manual;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
@@ -30,17 +30,17 @@ import java.util.stream.Stream;
  * surveyed: it may be primary, and keeps connecting with its secret. With two nodes in place of
  * three, writes would also bypass the stacked resource.
  */
-record ChangedPeers(Layer.Drbd resource, Context context) {
+record ChangedPeers(Drbd resource, Context context) {
 
   /** The same finding for both resources of a three-node stack, so that neither is planned. */
-  static Optional<Finding> finding(Layer.Drbd resource, Context context) {
+  static Optional<Finding> finding(Drbd resource, Context context) {
     Cluster cluster = context.cluster();
     return Stream.of(
             cluster.above(resource).stream(),
             Stream.of(resource),
             resource.pair().map(pair -> cluster.layer(pair.lower())).stream())
         .flatMap(layers -> layers)
-        .flatMap(layer -> layer instanceof Layer.Drbd drbd ? Stream.of(drbd) : Stream.empty())
+        .flatMap(layer -> layer instanceof Drbd drbd ? Stream.of(drbd) : Stream.empty())
         .flatMap(drbd -> new ChangedPeers(drbd, context).finding().stream())
         .findFirst();
   }

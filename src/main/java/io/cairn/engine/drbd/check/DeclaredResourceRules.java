@@ -7,7 +7,7 @@ import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.ReplicationLink;
 import io.cairn.engine.drbd.state.ResyncRate;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.storage.DrbdOptions;
@@ -23,7 +23,7 @@ public final class DeclaredResourceRules {
 
   public static List<Finding> of(Cluster cluster) {
     List<Finding> findings = new ArrayList<>();
-    for (Layer.Drbd resource : DeclaredResources.all(cluster)) {
+    for (Drbd resource : DeclaredResources.all(cluster)) {
       nodes(resource, cluster).ifPresent(findings::add);
       findings.addAll(placement(resource, cluster));
       if (!cluster.isSingle(resource)) {
@@ -37,7 +37,7 @@ public final class DeclaredResourceRules {
     return List.copyOf(findings);
   }
 
-  private static Optional<Finding> nodes(Layer.Drbd resource, Cluster cluster) {
+  private static Optional<Finding> nodes(Drbd resource, Cluster cluster) {
     List<NodeName> nodes = cluster.nodesOf(resource);
     return nodes.size() <= 2 || resource.pair().isPresent()
         ? Optional.empty()
@@ -51,7 +51,7 @@ public final class DeclaredResourceRules {
                     "Give the resource a free address in the replication network, as in\n  address: 10.0.254.9"));
   }
 
-  private static List<Finding> placement(Layer.Drbd resource, Cluster cluster) {
+  private static List<Finding> placement(Drbd resource, Cluster cluster) {
     List<NodeName> nodes = cluster.nodesOf(resource);
     return Stream.concat(resource.prefer().stream(), resource.source().stream())
         .filter(node -> !nodes.contains(node))
@@ -66,7 +66,7 @@ public final class DeclaredResourceRules {
         .toList();
   }
 
-  private static List<Finding> addresses(Layer.Drbd resource, Cluster cluster) {
+  private static List<Finding> addresses(Drbd resource, Cluster cluster) {
     ReplicationLink link = new ReplicationLink(cluster, resource);
     List<Finding> findings = new ArrayList<>();
     List<IpAddress> seen = new ArrayList<>();
@@ -87,7 +87,7 @@ public final class DeclaredResourceRules {
     return findings;
   }
 
-  private static Finding address(Layer.Drbd resource, String seen, String wanted) {
+  private static Finding address(Drbd resource, String seen, String wanted) {
     return Finding.error(Code.DRBD_NO_PEER_ADDRESS)
         .at(Location.of(resource.name()))
         .saw(seen, wanted)
@@ -97,7 +97,7 @@ public final class DeclaredResourceRules {
   }
 
   /** The warning for a protocol that can lose the last writes; empty for protocol C. */
-  static Optional<Finding> protocol(Layer.Drbd resource) {
+  static Optional<Finding> protocol(Drbd resource) {
     Protocol protocol = resource.options().protocol().weakest();
     return protocol == Protocol.C
         ? Optional.empty()
@@ -113,7 +113,7 @@ public final class DeclaredResourceRules {
   }
 
   /** Only the cluster file can state the speed of a WAN link. */
-  private static Optional<Finding> rate(Layer.Drbd resource, Cluster cluster) {
+  private static Optional<Finding> rate(Drbd resource, Cluster cluster) {
     ReplicationLink link = new ReplicationLink(cluster, resource);
     if (link.kind() == DrbdOptions.Link.LAN || link.rate().isPresent()) {
       return Optional.empty();
@@ -135,7 +135,7 @@ public final class DeclaredResourceRules {
                     + rate));
   }
 
-  private static Optional<Finding> name(Layer.Drbd resource) {
+  private static Optional<Finding> name(Drbd resource) {
     return resource.name().text().equals("all")
         ? Optional.of(
             Finding.error(Code.DRBD_RESERVED_NAME)

@@ -9,8 +9,8 @@ import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;
-import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,13 +26,13 @@ final class GroupRules {
    * The error for members that are primary on different nodes; only the operator may choose which
    * layers are interrupted. A member with two primaries has its own finding.
    */
-  static Optional<Finding> split(Layer.Drbd resource, Context context) {
+  static Optional<Finding> split(Drbd resource, Context context) {
     DrbdGroup group = context.cluster().groupOf(resource);
     if (!group.hasSeveral()) {
       return Optional.empty();
     }
-    Map<Layer.Drbd, NodeName> primaries = new LinkedHashMap<>();
-    for (Layer.Drbd member : group.members()) {
+    Map<Drbd, NodeName> primaries = new LinkedHashMap<>();
+    for (Drbd member : group.members()) {
       List<NodeName> nodes =
           ResourceView.of(member, context, MinorPortAllocation.in(context)).primaries();
       if (nodes.size() == 1) {
@@ -61,7 +61,7 @@ final class GroupRules {
    * The error for a running resource that would join a member which is not primary yet. Its target
    * would start nothing until that member is built, also after a failover or a reboot.
    */
-  static Optional<Finding> joinsUnbuilt(Layer.Drbd resource, Context context) {
+  static Optional<Finding> joinsUnbuilt(Drbd resource, Context context) {
     DrbdGroup group = context.cluster().groupOf(resource);
     if (!group.hasSeveral()) {
       return Optional.empty();

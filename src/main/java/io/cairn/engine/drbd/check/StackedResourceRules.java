@@ -11,6 +11,7 @@ import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.ResourceFile;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Manual;
 import io.cairn.graph.name.LayerName;
@@ -60,16 +61,13 @@ final class StackedResourceRules {
             Stream.of(view.declared()),
             context.cluster().above(view.declared()).stream()
                 .flatMap(
-                    layer ->
-                        layer instanceof Layer.Drbd resource
-                            ? Stream.of(resource)
-                            : Stream.empty()))
+                    layer -> layer instanceof Drbd resource ? Stream.of(resource) : Stream.empty()))
         .flatMap(upper -> upper.pair().map(pair -> builtWithout(upper, pair, context)).stream())
         .flatMap(Optional::stream)
         .findFirst();
   }
 
-  private static Optional<Finding> builtWithout(Layer.Drbd upper, NearPair pair, Context context) {
+  private static Optional<Finding> builtWithout(Drbd upper, NearPair pair, Context context) {
     List<NodeName> pairNodes = context.cluster().nodesOf(context.cluster().layer(pair.lower()));
     List<String> without =
         context.cluster().nodesOf(upper).stream()
@@ -95,7 +93,7 @@ final class StackedResourceRules {
   }
 
   /** The declarations that add a third node to the existing resource. */
-  private static String lines(Layer.Drbd upper, NearPair pair, Cluster cluster) {
+  private static String lines(Drbd upper, NearPair pair, Cluster cluster) {
     Layer lower = cluster.layer(pair.lower());
     List<NodeName> near = cluster.nodesOf(lower);
     NodeName far = DeclaredResources.drNode(upper, pair.lower(), cluster);

@@ -12,7 +12,7 @@ import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.ResourceFile;
 import io.cairn.engine.fact.BlockDevices;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Failover;
@@ -90,7 +90,7 @@ record UndeclaredResources(NodeName node, Context context, DrbdFacts facts) {
   }
 
   /** A disk that is now declared for another resource holds the metadata of an undeclared one. */
-  static Optional<Finding> onDisk(Layer.Drbd layer, ResourceView.OnNode on, Context context) {
+  static Optional<Finding> onDisk(Drbd layer, ResourceView.OnNode on, Context context) {
     DevicePath disk = context.deviceBelow(layer, on.node());
     return new UndeclaredResources(on.node(), context, on.facts())
         .files()

@@ -6,7 +6,7 @@ import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.ResourceFile;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Manual;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,7 @@ final class UndeclaredStackedResource {
   static Optional<Finding> finding(ResourceView view, Context context) {
     List<String> declared =
         context.cluster().above(view.declared()).stream()
-            .filter(Layer.Drbd.class::isInstance)
+            .filter(Drbd.class::isInstance)
             .map(upper -> upper.name().text())
             .toList();
     String device = view.slot().device().toString();

@@ -6,7 +6,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.DrbdShell;
 import io.cairn.engine.step.SecretFile;
 import io.cairn.engine.systemd.Units;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.shell.Script;
@@ -57,7 +57,7 @@ public final class DrbdCommands {
   }
 
   /** {@code drbdadm adjust}, with the secret masked in its output. */
-  public static Command adjust(Layer.Drbd resource) {
+  public static Command adjust(Drbd resource) {
     return Command.script("sh " + DrbdPaths.upScript(resource) + " up " + resource.name());
   }
 

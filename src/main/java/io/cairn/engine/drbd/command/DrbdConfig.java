@@ -5,7 +5,7 @@ import io.cairn.engine.drbd.state.MinorPortAllocation;
 import io.cairn.engine.drbd.state.ResourceFile;
 import io.cairn.engine.drbd.state.ResyncRate;
 import io.cairn.engine.step.ManagedFile;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -59,7 +59,7 @@ public final class DrbdConfig {
   public record Resource(
       LayerName name,
       MinorPortAllocation.Slot slot,
-      Layer.Drbd declared,
+      Drbd declared,
       ResyncRate rate,
       Resync resync,
       List<Peer> peers,

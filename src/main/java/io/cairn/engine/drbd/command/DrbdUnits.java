@@ -10,6 +10,7 @@ import io.cairn.engine.drbd.state.ReplicationLink;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Timer;
 import io.cairn.graph.name.LayerName;
@@ -29,7 +30,7 @@ public final class DrbdUnits {
   private DrbdUnits() {}
 
   /** All unit files of the resource on that node. */
-  public static List<ManagedFile> files(Layer.Drbd resource, NodeName node, Cluster cluster) {
+  public static List<ManagedFile> files(Drbd resource, NodeName node, Cluster cluster) {
     Optional<LayerName> lower = lower(resource, node, cluster);
     return List.of(
         lower
@@ -49,11 +50,11 @@ public final class DrbdUnits {
    * Whether the resource is stacked on that node. It then comes up when the lower resource is
    * promoted, not at boot.
    */
-  public static boolean isOverPair(Layer.Drbd resource, NodeName node, Cluster cluster) {
+  public static boolean isOverPair(Drbd resource, NodeName node, Cluster cluster) {
     return lower(resource, node, cluster).isPresent();
   }
 
-  private static Optional<LayerName> lower(Layer.Drbd resource, NodeName node, Cluster cluster) {
+  private static Optional<LayerName> lower(Drbd resource, NodeName node, Cluster cluster) {
     return resource
         .pair()
         .map(NearPair::lower)
@@ -79,7 +80,7 @@ public final class DrbdUnits {
       """;
 
   // ordered after the network services, not only their target, so that they stop later at shutdown
-  private static ManagedFile up(Layer.Drbd resource, NodeName node, Cluster cluster) {
+  private static ManagedFile up(Drbd resource, NodeName node, Cluster cluster) {
     return unit(
         DrbdPaths.upUnit(resource.name()),
         """
@@ -108,7 +109,7 @@ public final class DrbdUnits {
   // The floating IP exists exactly while the DR node may reach the resource here. The DR node
   // learns the new MAC address from the ARP request for its own (RFC 826, "Packet Reception").
   private static ManagedFile upOverPair(
-      Layer.Drbd resource, LayerName lower, NodeName node, Cluster cluster) {
+      Drbd resource, LayerName lower, NodeName node, Cluster cluster) {
     ReplicationLink link = new ReplicationLink(cluster, resource);
     Network network = link.network().orElseThrow();
     NodeName far = DeclaredResources.drNode(resource, lower, cluster);
@@ -150,7 +151,7 @@ public final class DrbdUnits {
   }
 
   /** A router learns the new MAC address from a gratuitous ARP request (RFC 5227, section 3). */
-  private static String announce(Layer.Drbd resource, InterfaceName device) {
+  private static String announce(Drbd resource, InterfaceName device) {
     return "ExecStartPre=-/usr/bin/env arping -U -q -c 2 -I %s %s\n"
         .formatted(device, resource.pair().orElseThrow().address());
   }
@@ -187,7 +188,7 @@ public final class DrbdUnits {
    * Stops the layers that yield to the resource before its promotion, and lets them return
    * afterwards. They get one minute, so that they cannot delay the more important stack for longer.
    */
-  private static String yielding(Layer.Drbd resource, NodeName node, Cluster cluster) {
+  private static String yielding(Drbd resource, NodeName node, Cluster cluster) {
     List<Layer> yielding = cluster.yieldingTo(resource, node);
     if (yielding.isEmpty()) {
       return "";
@@ -219,7 +220,7 @@ public final class DrbdUnits {
     return unit.replace("\\", "\\\\").replace("%", "%%");
   }
 
-  private static ManagedFile primary(Layer.Drbd resource, NodeName node, Cluster cluster) {
+  private static ManagedFile primary(Drbd resource, NodeName node, Cluster cluster) {
     LayerName name = resource.name();
     return unit(
         DrbdPaths.primaryUnit(name),
@@ -250,16 +251,16 @@ public final class DrbdUnits {
    * The layers that the resource's target starts. In a group, the last member's target starts the
    * upper layers of all members, so nothing is mounted before all are primary.
    */
-  private static Stream<Layer> startedBy(Layer.Drbd resource, Cluster cluster) {
+  private static Stream<Layer> startedBy(Drbd resource, Cluster cluster) {
     boolean isLast = cluster.groupOf(resource).last().equals(resource);
     return cluster.movingWith(resource).stream()
         // the resource agent monitors every unit of the target
         .filter(layer -> !(layer instanceof Timer))
-        .filter(layer -> layer instanceof Layer.Drbd ? layer.equals(resource) : isLast);
+        .filter(layer -> layer instanceof Drbd ? layer.equals(resource) : isLast);
   }
 
   /** The target unit, which starts the resource as primary with its upper layers. */
-  public static ManagedFile target(Layer.Drbd resource, Cluster cluster) {
+  public static ManagedFile target(Drbd resource, Cluster cluster) {
     String wanted =
         startedBy(resource, cluster)
             .flatMap(layer -> Units.active(layer, cluster).stream())
@@ -269,7 +270,7 @@ public final class DrbdUnits {
     // the stacked resource comes up here, and is promoted where it was primary before
     String over =
         cluster.above(resource).stream()
-            .filter(Layer.Drbd.class::isInstance)
+            .filter(Drbd.class::isInstance)
             .flatMap(
                 layer ->
                     Stream.of(DrbdPaths.upUnit(layer.name()), DrbdPaths.bootUnit(layer.name())))

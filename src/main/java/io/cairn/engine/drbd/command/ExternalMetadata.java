@@ -14,7 +14,7 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -31,7 +31,7 @@ public record ExternalMetadata(LayerName resource, Below.Backing backing, Device
       Script.resource(ExternalMetadata.class, "metadata-state.sh").withoutFinalNewline().text();
 
   /** Empty for internal metadata. */
-  public static Optional<ExternalMetadata> of(Layer.Drbd resource, NodeName node, Cluster cluster) {
+  public static Optional<ExternalMetadata> of(Drbd resource, NodeName node, Cluster cluster) {
     return resource.beside().on(node).stream()
         .findFirst()
         .map(

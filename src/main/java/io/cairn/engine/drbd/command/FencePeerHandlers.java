@@ -2,7 +2,7 @@ package io.cairn.engine.drbd.command;
 
 import io.cairn.engine.FencePeer;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Failover;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The handlers that DRBD runs on a lost connection when failover is automatic. */
-public record FencePeerHandlers(Layer.Drbd resource, Cluster cluster) {
+public record FencePeerHandlers(Drbd resource, Cluster cluster) {
   /** The resource's handlers section, with the fencing handlers added. */
   public Optional<String> with(Optional<String> handlers) {
     if (cluster.failover(resource) == Failover.MANUAL) {

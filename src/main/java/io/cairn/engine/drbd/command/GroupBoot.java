@@ -2,8 +2,8 @@ package io.cairn.engine.drbd.command;
 
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.systemd.Units;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;
-import io.cairn.graph.Layer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * only on a node that has the holder markers of all. Each further member follows the one before it,
  * so two nodes that both claim the group cannot each win a part.
  */
-record GroupBoot(Layer.Drbd resource, DrbdGroup group) {
+record GroupBoot(Drbd resource, DrbdGroup group) {
   /** The conditions beyond the resource's own marker, as lines of the unit. */
   String conditions() {
     return resource.equals(group.first())

@@ -3,9 +3,12 @@ package io.cairn.engine.drbd.command;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
 import io.cairn.graph.Neighbors;
+import io.cairn.graph.ThinVolume;
+import io.cairn.graph.Volume;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.DrbdOptions;
 import java.util.Collection;
@@ -15,7 +18,7 @@ import java.util.Optional;
  * The snapshots that keep a replica's last consistent state during a resync, and their handlers
  * (drbd.conf-8.4(5), {@code before-resync-target}, {@code after-resync-target}).
  */
-public record ResyncSnapshots(Layer.Drbd resource, Cluster cluster) {
+public record ResyncSnapshots(Drbd resource, Cluster cluster) {
 
   /** The kind of volume to snapshot, as passed to {@link ResyncScript}. */
   private enum Kind {
@@ -67,7 +70,7 @@ public record ResyncSnapshots(Layer.Drbd resource, Cluster cluster) {
 
   private boolean isTaken(Kind kind, NodeName node) {
     return volume(node)
-        .filter(volume -> kind == Kind.ANY || volume instanceof Layer.ThinVolume)
+        .filter(volume -> kind == Kind.ANY || volume instanceof ThinVolume)
         .isPresent();
   }
 
@@ -78,7 +81,7 @@ public record ResyncSnapshots(Layer.Drbd resource, Cluster cluster) {
     }
     return Neighbors.in(cluster)
         .provider(cluster.below(resource, node), node)
-        .filter(Layer.Volume.class::isInstance)
+        .filter(Volume.class::isInstance)
         // the handler snapshots only DRBD's own backing device
         .filter(volume -> Luks.among(cluster.above(volume, node)).isEmpty());
   }

@@ -9,7 +9,7 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
@@ -28,7 +28,7 @@ public record BackingDiskRename(ResourceView view, Context context) {
   /**
    * Reads the path by which the disk is attached; only if the cluster file declares a former name.
    */
-  public static Optional<Probe> probe(Layer.Drbd resource, NodeName node, Cluster cluster) {
+  public static Optional<Probe> probe(Drbd resource, NodeName node, Cluster cluster) {
     return cluster.below(resource, node) instanceof Below.OnLayer(var lower)
             && cluster.layer(lower).was().isPresent()
         ? Optional.of(new Probe(probe(resource.name()), attached(resource.name())))

@@ -9,7 +9,7 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Set;
@@ -69,8 +69,8 @@ record FirstPeer(ResourceView view, ResourceView.OnNode on, Context context) {
   /** A read takes hours, and meanwhile each resource of the node must still start at boot. */
   private Set<Condition> allRead() {
     return context.cluster().bottomUpOn(on.node()).stream()
-        .filter(Layer.Drbd.class::isInstance)
-        .map(Layer.Drbd.class::cast)
+        .filter(Drbd.class::isInstance)
+        .map(Drbd.class::cast)
         .map(resource -> ResourceView.of(resource, context, MinorPortAllocation.in(context)))
         .filter(this::getsPeer)
         .map(each -> LayerCondition.SOURCE_READ.of(each.name(), on.node()))

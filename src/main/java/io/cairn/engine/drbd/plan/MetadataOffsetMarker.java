@@ -11,7 +11,7 @@ import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -121,7 +121,7 @@ public record MetadataOffsetMarker(ResourceView view, Context context) {
   }
 
   private boolean isPairToGrow(ResourceView.NearEnd near) {
-    Layer.Drbd lower = (Layer.Drbd) context.cluster().layer(near.lower());
+    Drbd lower = (Drbd) context.cluster().layer(near.lower());
     DrbdGrowth growth =
         new DrbdGrowth(ResourceView.of(lower, context, MinorPortAllocation.in(context)), context);
     return growth.grown().isPresent() || pair(near.lower()).stream().anyMatch(growth::isDiskToGrow);

@@ -12,6 +12,7 @@ import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -195,7 +196,7 @@ public final class PrimaryPlacement {
             .provides(Condition.stopped(view.name(), node));
     for (Layer above : context.cluster().above(view.declared())) {
       step.needs(Condition.stopped(above.name(), node));
-      if (above instanceof Layer.Drbd) {
+      if (above instanceof Drbd) {
         step.needs(DrbdRemoval.down(above.name(), node));
       }
     }

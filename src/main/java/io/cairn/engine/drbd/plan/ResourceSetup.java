@@ -30,7 +30,7 @@ import io.cairn.engine.step.NodeCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
-import io.cairn.graph.Layer;
+import io.cairn.graph.ThinVolume;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -163,7 +163,7 @@ final class ResourceSetup {
 
   private DrbdConfig.Resync resync() {
     return context.cluster().downFrom(view.declared()).stream()
-            .anyMatch(Layer.ThinVolume.class::isInstance)
+            .anyMatch(ThinVolume.class::isInstance)
         ? DrbdConfig.Resync.COMPARED
         : DrbdConfig.Resync.WHOLE;
   }

@@ -17,8 +17,8 @@ import io.cairn.engine.drbd.state.ProcDrbd;
 import io.cairn.engine.drbd.state.ResourceFacts;
 import io.cairn.engine.drbd.state.ResourceFile;
 import io.cairn.engine.step.Condition;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;
-import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.NearPair;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  *     empty if it moves alone, or if no member determines the node
  */
 public record ResourceView(
-    Layer.Drbd declared,
+    Drbd declared,
     MinorPortAllocation.Slot slot,
     List<NodeName> nodes,
     List<OnNode> seen,
@@ -144,15 +144,14 @@ public record ResourceView(
     }
   }
 
-  public static ResourceView of(
-      Layer.Drbd resource, Context context, MinorPortAllocation allotment) {
+  public static ResourceView of(Drbd resource, Context context, MinorPortAllocation allotment) {
     return context
         .derived()
         .of(ResourceView.class, resource.name(), () -> looked(resource, context, allotment));
   }
 
   private static ResourceView looked(
-      Layer.Drbd resource, Context context, MinorPortAllocation allotment) {
+      Drbd resource, Context context, MinorPortAllocation allotment) {
     return resource
         .pair()
         .map(pair -> overPair(resource, pair, context, allotment))
@@ -162,10 +161,7 @@ public record ResourceView(
   }
 
   private static ResourceView ofTwoNodes(
-      Layer.Drbd resource,
-      Context context,
-      MinorPortAllocation allotment,
-      Optional<NodeName> groupNode) {
+      Drbd resource, Context context, MinorPortAllocation allotment, Optional<NodeName> groupNode) {
     List<NodeName> nodes = context.cluster().nodesOf(resource);
     MinorPortAllocation.Slot slot = allotment.of(resource.name());
     return new ResourceView(
@@ -174,7 +170,7 @@ public record ResourceView(
 
   /** Applies the order of {@link #active} to all members at once. */
   private static Optional<NodeName> groupNode(
-      Layer.Drbd resource, Context context, MinorPortAllocation allotment) {
+      Drbd resource, Context context, MinorPortAllocation allotment) {
     DrbdGroup group = context.cluster().groupOf(resource);
     if (!group.hasSeveral()) {
       return Optional.empty();
@@ -193,8 +189,8 @@ public record ResourceView(
   }
 
   private static ResourceView overPair(
-      Layer.Drbd resource, NearPair pair, Context context, MinorPortAllocation allotment) {
-    Layer.Drbd declaredLower = (Layer.Drbd) context.cluster().layer(pair.lower());
+      Drbd resource, NearPair pair, Context context, MinorPortAllocation allotment) {
+    Drbd declaredLower = (Drbd) context.cluster().layer(pair.lower());
     ResourceView lower = of(declaredLower, context, allotment);
     NodeName active = lower.active().getFirst();
     List<NodeName> ends = new ArrayList<>(context.cluster().nodesOf(resource));
@@ -233,7 +229,7 @@ public record ResourceView(
   }
 
   private static List<OnNode> seen(
-      Layer.Drbd resource, List<NodeName> nodes, MinorPortAllocation.Slot slot, Context context) {
+      Drbd resource, List<NodeName> nodes, MinorPortAllocation.Slot slot, Context context) {
     List<OnNode> seen = new ArrayList<>();
     for (NodeName node : nodes) {
       context
@@ -257,7 +253,7 @@ public record ResourceView(
 
   /** A backing device that is yet to be created may start as zeros. */
   private static ResourceFacts fresh(
-      ResourceFacts known, Layer.Drbd resource, NodeName node, Context context) {
+      ResourceFacts known, Drbd resource, NodeName node, Context context) {
     ResourceFacts.Disk disk = known.disk();
     return disk.kernelPath().isEmpty() && disk.blankness() instanceof BackingContent.NotAsked
         ? context

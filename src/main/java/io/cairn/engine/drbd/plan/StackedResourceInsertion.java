@@ -16,7 +16,9 @@ import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
@@ -61,10 +63,10 @@ public record StackedResourceInsertion(ResourceView view, Context context) {
    * The conditions before the lower resource's units start the stacked one. Until then a rebooted
    * node brings up only the lower resource, never the stacked one without its history.
    */
-  static Set<Condition> before(Layer.Drbd resource, Context context) {
+  static Set<Condition> before(Drbd resource, Context context) {
     Set<Condition> conditions = new HashSet<>();
     for (Layer upper : context.cluster().above(resource)) {
-      if (upper instanceof Layer.Drbd drbd && drbd.pair().isPresent()) {
+      if (upper instanceof Drbd drbd && drbd.pair().isPresent()) {
         ResourceView view = ResourceView.of(drbd, context, MinorPortAllocation.in(context));
         // if the lower resource is down, it has to come up first, together with its units
         if (view.needsInsertion() && !new StackedResourceInsertion(view, context).isHidden()) {
@@ -75,8 +77,8 @@ public record StackedResourceInsertion(ResourceView view, Context context) {
     return Set.copyOf(conditions);
   }
 
-  private Layer.Drbd lower() {
-    return (Layer.Drbd) context.cluster().layer(near().lower());
+  private Drbd lower() {
+    return (Drbd) context.cluster().layer(near().lower());
   }
 
   private ResourceView.NearEnd near() {
@@ -275,7 +277,7 @@ public record StackedResourceInsertion(ResourceView view, Context context) {
    * starts with zeros, and writes only to the end.
    */
   private String makeMetadata() {
-    return context.cluster().above(view.declared()).getFirst() instanceof Layer.VolumeGroup
+    return context.cluster().above(view.declared()).getFirst() instanceof VolumeGroup
         ? """
         if [ -z "$ids" ]; then
           made=0

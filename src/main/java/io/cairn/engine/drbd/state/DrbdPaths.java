@@ -1,7 +1,7 @@
 package io.cairn.engine.drbd.state;
 
 import io.cairn.engine.systemd.Units;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.LayerName;
 
 /** The paths and unit names of a resource on a node. */
@@ -43,7 +43,7 @@ public final class DrbdPaths {
   }
 
   /** The script whose {@code up} attaches the resource's disk. */
-  public static String upScript(Layer.Drbd resource) {
+  public static String upScript(Drbd resource) {
     return resource.metadata().isPresent() ? METADATA_SCRIPT : SCRIPT;
   }
 

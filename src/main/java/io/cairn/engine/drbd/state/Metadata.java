@@ -1,6 +1,6 @@
 package io.cairn.engine.drbd.state;
 
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.unit.Size;
 
 /** The state of the DRBD metadata on a backing disk. */
@@ -15,7 +15,7 @@ public sealed interface Metadata {
   }
 
   /** The usable size of that resource's backing disk. */
-  static Size left(Layer.Drbd resource, Size disk) {
+  static Size left(Drbd resource, Size disk) {
     return resource.metadata().isPresent() ? disk : left(disk);
   }
 

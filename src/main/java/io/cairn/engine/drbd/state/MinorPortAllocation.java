@@ -2,7 +2,7 @@ package io.cairn.engine.drbd.state;
 
 import io.cairn.engine.Context;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
@@ -72,16 +72,15 @@ public record MinorPortAllocation(Map<LayerName, Slot> slots) {
       taken.put(node, taken(facts, found));
     }
     Map<LayerName, Slot> slots = new LinkedHashMap<>();
-    List<Layer.Drbd> fresh = new ArrayList<>();
-    for (Layer.Drbd resource : DeclaredResources.all(cluster)) {
+    List<Drbd> fresh = new ArrayList<>();
+    for (Drbd resource : DeclaredResources.all(cluster)) {
       kept(resource.name(), cluster.nodesOf(resource), files)
           .ifPresentOrElse(slot -> slots.put(resource.name(), slot), () -> fresh.add(resource));
     }
     slots.forEach(
         (name, slot) ->
-            where((Layer.Drbd) cluster.layer(name), cluster, taken)
-                .forEach(node -> node.add(slot)));
-    for (Layer.Drbd resource : fresh) {
+            where((Drbd) cluster.layer(name), cluster, taken).forEach(node -> node.add(slot)));
+    for (Drbd resource : fresh) {
       List<Taken> where = where(resource, cluster, taken);
       Slot slot = lowest(where);
       where.forEach(node -> node.add(slot));
@@ -91,8 +90,7 @@ public record MinorPortAllocation(Map<LayerName, Slot> slots) {
   }
 
   /** Any node may become the peer of a single replica. */
-  private static List<Taken> where(
-      Layer.Drbd resource, Cluster cluster, Map<NodeName, Taken> taken) {
+  private static List<Taken> where(Drbd resource, Cluster cluster, Map<NodeName, Taken> taken) {
     return cluster.isSingle(resource)
         ? List.copyOf(taken.values())
         : cluster.nodesOf(resource).stream()

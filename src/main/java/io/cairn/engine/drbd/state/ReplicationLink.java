@@ -1,7 +1,7 @@
 package io.cairn.engine.drbd.state;
 
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.node.Network;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The replication link of a resource: its declared network, or that of the node addresses. */
-public record ReplicationLink(Cluster cluster, Layer.Drbd resource) {
+public record ReplicationLink(Cluster cluster, Drbd resource) {
 
   /** The kind of link between the endpoints; of three nodes the last is the DR node. */
   public DrbdOptions.Link kind() {
@@ -78,7 +78,7 @@ public record ReplicationLink(Cluster cluster, Layer.Drbd resource) {
   }
 
   /** The floating IP as arguments for ip-address(8): {@code 10.1.1.30/24 dev eth1}. */
-  public static String stackedAddress(Layer.Drbd resource, NodeName node, Cluster cluster) {
+  public static String stackedAddress(Drbd resource, NodeName node, Cluster cluster) {
     Network network = new ReplicationLink(cluster, resource).network().orElseThrow();
     return resource.pair().orElseThrow().address()
         + "/"

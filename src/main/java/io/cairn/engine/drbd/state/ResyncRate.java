@@ -3,7 +3,7 @@ package io.cairn.engine.drbd.state;
 import io.cairn.engine.Context;
 import io.cairn.engine.fact.BlockDevices.Medium;
 import io.cairn.engine.fact.NodeFacts;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.node.Network;
 import io.cairn.graph.storage.DrbdOptions;
@@ -47,7 +47,7 @@ public record ResyncRate(long kibibytes, long reserved, String why) {
     }
   }
 
-  public static ResyncRate of(Layer.Drbd resource, Context context) {
+  public static ResyncRate of(Drbd resource, Context context) {
     ReplicationLink line = new ReplicationLink(context.cluster(), resource);
     DrbdOptions.Link link = line.kind();
     Optional<Size> declared = line.rate();
@@ -86,7 +86,7 @@ public record ResyncRate(long kibibytes, long reserved, String why) {
     return Math.max(least, kibibytes / 10);
   }
 
-  private static Optional<Chosen> kept(Layer.Drbd resource, Context context) {
+  private static Optional<Chosen> kept(Drbd resource, Context context) {
     return facts(resource, context)
         .flatMap(facts -> facts.file(DrbdPaths.resource(resource.name())).stream())
         .filter(file -> file.isOurs() && file.rates().size() == 1)
@@ -95,7 +95,7 @@ public record ResyncRate(long kibibytes, long reserved, String why) {
         .map(rate -> new Chosen(rate * 1024L, "as chosen when the resource was created"));
   }
 
-  private static Chosen derived(Layer.Drbd resource, Context context) {
+  private static Chosen derived(Drbd resource, Context context) {
     Bound bound =
         Stream.concat(
                 Stream.of(link(resource, context)),
@@ -113,7 +113,7 @@ public record ResyncRate(long kibibytes, long reserved, String why) {
         mebibytes * 1024, PERCENT + " % of " + bound.perSecond() + "/s, " + bound.source());
   }
 
-  private static Bound link(Layer.Drbd resource, Context context) {
+  private static Bound link(Drbd resource, Context context) {
     ReplicationLink link = new ReplicationLink(context.cluster(), resource);
     Optional<Integer> measured =
         link.network().stream()
@@ -136,7 +136,7 @@ public record ResyncRate(long kibibytes, long reserved, String why) {
         .flatMap(facts -> new DrbdFacts(facts).linkMegabits(network.deviceOn(node)));
   }
 
-  private static Bound disk(Layer.Drbd resource, NodeName node, NodeFacts facts, Context context) {
+  private static Bound disk(Drbd resource, NodeName node, NodeFacts facts, Context context) {
     Optional<Size> read =
         new DrbdFacts(facts).resource(resource.name()).flatMap(known -> known.disk().readRate());
     if (read.isPresent()) {
@@ -153,7 +153,7 @@ public record ResyncRate(long kibibytes, long reserved, String why) {
         : new Bound(ASSUMED_SOLID, "the write speed of an SSD (assumed)");
   }
 
-  private static Stream<DrbdFacts> facts(Layer.Drbd resource, Context context) {
+  private static Stream<DrbdFacts> facts(Drbd resource, Context context) {
     List<NodeName> nodes = context.cluster().nodesOf(resource);
     return nodes.stream().flatMap(node -> context.facts(node).map(DrbdFacts::new).stream());
   }

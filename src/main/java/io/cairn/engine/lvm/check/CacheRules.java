@@ -11,7 +11,7 @@ import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.LvmPaths;
 import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.graph.Cache;
-import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /** The checks for a volume's cache that cannot be brought to its declared state. */
 record CacheRules(
-    Layer.LogicalVolume volume, VgLayers layers, NodeName node, Context context, LvmFacts facts) {
+    LogicalVolume volume, VgLayers layers, NodeName node, Context context, LvmFacts facts) {
 
   List<Finding> findings(Lv observed) {
     return AttachedCache.of(observed, facts).flatMap(this::finding).stream().toList();

@@ -9,7 +9,7 @@ import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.Vg;
 import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.engine.snapshot.SnapshotTags;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.SortedSet;
@@ -48,7 +48,7 @@ public record ForeignVgs(NodeName node, Context context, NodeFacts facts) {
       }
     }
     VgLayers.on(context.cluster(), node).stream()
-        .map(Layer.VolumeGroup::name)
+        .map(VolumeGroup::name)
         .forEach(name -> names.remove(name.text()));
     return names;
   }

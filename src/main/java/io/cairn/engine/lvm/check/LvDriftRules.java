@@ -9,7 +9,10 @@ import io.cairn.engine.lvm.state.CacheGeometry;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.graph.Layer;
+import io.cairn.graph.InVolumeGroup;
+import io.cairn.graph.LogicalVolume;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.ThinVolume;
 import io.cairn.graph.VgLayout.Part;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
@@ -26,7 +29,7 @@ import java.util.stream.Stream;
  * says.
  */
 record LvDriftRules(
-    Layer.InGroup layer,
+    InVolumeGroup layer,
     Lv volume,
     VgLayers layers,
     NodeName node,
@@ -35,19 +38,19 @@ record LvDriftRules(
 
   List<Finding> findings() {
     return switch (layer) {
-      case Layer.LogicalVolume logical ->
+      case LogicalVolume logical ->
           Stream.of(
                   share(logical.size()), place(ExtentAllocation.place(logical.on(), node, context)))
               .flatMap(Optional::stream)
               .toList();
-      case Layer.ThinPool pool ->
+      case ThinPool pool ->
           Stream.of(
                   share(pool.size()),
                   chunk(pool),
                   place(ExtentAllocation.place(pool.on(), node, context)))
               .flatMap(Optional::stream)
               .toList();
-      case Layer.ThinVolume thin -> pool(thin).stream().toList();
+      case ThinVolume thin -> pool(thin).stream().toList();
     };
   }
 
@@ -72,7 +75,7 @@ record LvDriftRules(
   private Optional<Long> taken(Part part, int percent) {
     // for a cached volume, LVM reports the metadata size of the cache
     Extents metadata =
-        layer instanceof Layer.ThinPool
+        layer instanceof ThinPool
             ? volume.metadata().map(Extents::holding).orElse(Extents.NONE)
             : Extents.NONE;
     long has = Extents.holding(volume.size()).plus(metadata).count();
@@ -94,14 +97,14 @@ record LvDriftRules(
         .because(
             "A percentage is evaluated once, when the volume is created. Later changes to the"
                 + " file or the volume group have no effect."
-                + (layer instanceof Layer.ThinPool pool && pool.autoExtend().isOn()
+                + (layer instanceof ThinPool pool && pool.autoExtend().isOn()
                     ? " The thin pool is extended automatically as it fills."
                     : ""),
             "To extend the volume now, which writes the size into the file:\n  cairn grow %s %dM"
                 .formatted(layer.name(), part.data().size().bytes() >> 20));
   }
 
-  private Optional<Finding> chunk(Layer.ThinPool pool) {
+  private Optional<Finding> chunk(ThinPool pool) {
     return pool.chunk()
         .filter(wanted -> volume.chunk().filter(has -> !has.equals(wanted)).isPresent())
         .map(
@@ -116,7 +119,7 @@ record LvDriftRules(
                             .formatted(volume.chunk().orElseThrow().bytes() >> 10)));
   }
 
-  private Optional<Finding> pool(Layer.ThinVolume thin) {
+  private Optional<Finding> pool(ThinVolume thin) {
     String wanted = context.cluster().lowerLayers(thin).getFirst().name().text();
     return volume
         .pool()
@@ -142,7 +145,7 @@ record LvDriftRules(
             .toList();
     // autoextend takes free extents from any device of the group
     boolean isMoved =
-        layer instanceof Layer.ThinPool ? elsewhere.size() == there.size() : !elsewhere.isEmpty();
+        layer instanceof ThinPool ? elsewhere.size() == there.size() : !elsewhere.isEmpty();
     return wanted.isEmpty() || elsewhere.isEmpty() || !isMoved
         ? Optional.empty()
         : Optional.of(place(wanted, elsewhere));

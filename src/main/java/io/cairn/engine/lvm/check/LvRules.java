@@ -18,7 +18,10 @@ import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.RestoredCopy;
 import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.engine.snapshot.SnapshotTags;
-import io.cairn.graph.Layer;
+import io.cairn.graph.InVolumeGroup;
+import io.cairn.graph.LogicalVolume;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.ThinVolume;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
 import java.util.ArrayList;
@@ -27,7 +30,7 @@ import java.util.Optional;
 
 /** The checks of one declared and existing volume, pool or thin volume. */
 public record LvRules(
-    Layer.InGroup layer, VgLayers layers, NodeName node, Context context, LvmFacts facts) {
+    InVolumeGroup layer, VgLayers layers, NodeName node, Context context, LvmFacts facts) {
 
   private String tag() {
     return SnapshotTags.cluster(context.cluster().name());
@@ -58,10 +61,10 @@ public record LvRules(
     if (cache.isEmpty() && !volume.health().isEmpty() && !PoolRules.isFull(volume)) {
       findings.add(ill(volume));
     }
-    if (layer instanceof Layer.LogicalVolume logical) {
+    if (layer instanceof LogicalVolume logical) {
       findings.addAll(new SnapshotRules(logical, layers, node, context, facts).findings());
     }
-    if (layer instanceof Layer.ThinPool pool) {
+    if (layer instanceof ThinPool pool) {
       findings.addAll(
           new PoolRules(
                   pool,
@@ -100,7 +103,7 @@ public record LvRules(
   }
 
   private List<Finding> cache(Lv volume) {
-    return layer instanceof Layer.LogicalVolume logical
+    return layer instanceof LogicalVolume logical
         ? new CacheRules(logical, layers, node, context, facts).findings(volume)
         : List.of();
   }
@@ -124,9 +127,9 @@ public record LvRules(
   /** The segment types that LVM reports for a volume that Cairn created for the layer. */
   private List<String> types() {
     return switch (layer) {
-      case Layer.LogicalVolume _ -> List.of("linear", "striped", "cache", "writecache");
-      case Layer.ThinPool _ -> List.of("thin-pool");
-      case Layer.ThinVolume _ -> List.of("thin");
+      case LogicalVolume _ -> List.of("linear", "striped", "cache", "writecache");
+      case ThinPool _ -> List.of("thin-pool");
+      case ThinVolume _ -> List.of("thin");
     };
   }
 
@@ -141,11 +144,11 @@ public record LvRules(
 
   /** A smaller volume grows; a larger one is reduced if its content is proved to fit. */
   private Optional<Finding> otherSize(Lv volume) {
-    if (layer instanceof Layer.ThinVolume thin
+    if (layer instanceof ThinVolume thin
         && volume.size().compareTo(VolumeGrowth.declared(thin).orElseThrow()) < 0) {
       return tooMuchForItsPool(thin);
     }
-    if (layer instanceof Layer.ThinPool) {
+    if (layer instanceof ThinPool) {
       // autoextend grows a pool beyond its declared size
       return Optional.empty();
     }
@@ -193,8 +196,8 @@ public record LvRules(
   }
 
   /** A pool may be overcommitted, but no volume is extended beyond what the pool can ever hold. */
-  private Optional<Finding> tooMuchForItsPool(Layer.ThinVolume volume) {
-    Layer.ThinPool pool =
+  private Optional<Finding> tooMuchForItsPool(ThinVolume volume) {
+    ThinPool pool =
         layers.pools().stream()
             .filter(each -> layers.thinVolumes(each).contains(volume))
             .findFirst()
@@ -206,7 +209,7 @@ public record LvRules(
               Size most = most(pool, there);
               Size promised =
                   layers.thinVolumes(pool).stream()
-                      .map(Layer.ThinVolume::size)
+                      .map(ThinVolume::size)
                       .reduce(new Size(0), (a, b) -> new Size(a.bytes() + b.bytes()));
               return promised.compareTo(most) <= 0
                   ? Optional.empty()
@@ -215,7 +218,7 @@ public record LvRules(
   }
 
   /** The pool's current or declared size, plus the free space available to autoextend. */
-  private Size most(Layer.ThinPool pool, Lv there) {
+  private Size most(ThinPool pool, Lv there) {
     long now =
         Math.max(there.size().bytes(), VolumeGrowth.declared(pool).map(Size::bytes).orElse(0L));
     long free =
@@ -227,7 +230,7 @@ public record LvRules(
     return new Size(now + free);
   }
 
-  private Finding beyond(Layer.ThinPool pool, Size promised, Size most) {
+  private Finding beyond(ThinPool pool, Size promised, Size most) {
     return Finding.error(Code.LVM_THIN_EXCEEDS_POOL)
         .at(Location.on(node, layers.name(), layer.name()))
         .saw(

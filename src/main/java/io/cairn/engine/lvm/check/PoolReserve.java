@@ -12,6 +12,7 @@ import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.graph.Layer;
+import io.cairn.graph.ThinPool;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Extents;
 import io.cairn.graph.unit.Size;
@@ -39,7 +40,7 @@ record PoolReserve(VgLayers layers, NodeName node, Context context, LvmFacts fac
         : List.of();
   }
 
-  private Optional<Finding> of(Layer.ThinPool pool, ExtentAllocation allocation) {
+  private Optional<Finding> of(ThinPool pool, ExtentAllocation allocation) {
     Overcommitment sum = new Overcommitment(layers.thinVolumes(pool), size(pool, allocation));
     if (!sum.isThere()) {
       return Optional.empty();
@@ -67,7 +68,7 @@ record PoolReserve(VgLayers layers, NodeName node, Context context, LvmFacts fac
   }
 
   /** The size of the pool after the plan. */
-  private Size size(Layer.ThinPool pool, ExtentAllocation allocation) {
+  private Size size(ThinPool pool, ExtentAllocation allocation) {
     Size there = there(pool).map(Lv::size).orElse(new Size(0));
     Size wanted =
         there(pool).isPresent()
@@ -86,7 +87,7 @@ record PoolReserve(VgLayers layers, NodeName node, Context context, LvmFacts fac
         .reduce(Extents.NONE, Extents::plus);
   }
 
-  private Extents step(Layer.ThinPool pool, ExtentAllocation allocation) {
+  private Extents step(ThinPool pool, ExtentAllocation allocation) {
     Size metadata =
         there(pool)
             .flatMap(Lv::metadata)
@@ -96,11 +97,11 @@ record PoolReserve(VgLayers layers, NodeName node, Context context, LvmFacts fac
         .reduce(Extents.NONE, Extents::plus);
   }
 
-  private boolean isAnyNew(Layer.ThinPool pool) {
+  private boolean isAnyNew(ThinPool pool) {
     return layers.thinVolumes(pool).stream().anyMatch(volume -> there(volume).isEmpty());
   }
 
-  private Location at(Layer.ThinPool pool) {
+  private Location at(ThinPool pool) {
     return Location.on(node, layers.name(), pool.name());
   }
 
@@ -117,7 +118,7 @@ record PoolReserve(VgLayers layers, NodeName node, Context context, LvmFacts fac
             "Declare 'autoextend', or smaller volumes.");
   }
 
-  private String left(Layer.ThinPool pool, ExtentAllocation allocation) {
+  private String left(ThinPool pool, ExtentAllocation allocation) {
     Extents there = allocation.leftFor(pool, context);
     return "%s, leaving %s free%s"
         .formatted(
@@ -128,7 +129,7 @@ record PoolReserve(VgLayers layers, NodeName node, Context context, LvmFacts fac
                 : ", " + there + " of them on the devices allowed for the pool");
   }
 
-  private String toGrow(Layer.ThinPool pool, ExtentAllocation allocation) {
+  private String toGrow(ThinPool pool, ExtentAllocation allocation) {
     Extents own = step(pool, allocation);
     Extents all = steps(allocation);
     return "%s free: %s more data and metadata space for %s%s"
@@ -146,7 +147,7 @@ record PoolReserve(VgLayers layers, NodeName node, Context context, LvmFacts fac
         + new VgGrowthAdvice(layers).advice(steps(allocation).without(allocation.left()).size());
   }
 
-  private Finding cannotGrow(Layer.ThinPool pool, Overcommitment sum, ExtentAllocation allocation) {
+  private Finding cannotGrow(ThinPool pool, Overcommitment sum, ExtentAllocation allocation) {
     return Finding.warning(Code.LVM_NO_RESERVE)
         .at(at(pool))
         .saw(inWords(sum) + "; " + left(pool, allocation), toGrow(pool, allocation))
@@ -156,7 +157,7 @@ record PoolReserve(VgLayers layers, NodeName node, Context context, LvmFacts fac
             wayOut(allocation));
   }
 
-  private Finding beyond(Layer.ThinPool pool, Overcommitment sum, Size most) {
+  private Finding beyond(ThinPool pool, Overcommitment sum, Size most) {
     return Finding.warning(Code.LVM_THINS_EXCEED_POOL)
         .at(at(pool))
         .saw(

@@ -10,7 +10,7 @@ import io.cairn.engine.lvm.sizing.VgGrowthAdvice;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.PoolAutoextend;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.graph.Layer;
+import io.cairn.graph.ThinPool;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Extents;
 import io.cairn.graph.unit.Size;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param growth the growth planned on the node
  */
 public record PoolRules(
-    Layer.ThinPool pool,
+    ThinPool pool,
     VgLayers layers,
     NodeName node,
     Lv volume,

@@ -9,7 +9,7 @@ import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.SnapshotVolume;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Extents;
 import io.cairn.graph.unit.Percent;
@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /** The checks of thick snapshots, which have their own copy-on-write space. */
 record SnapshotRules(
-    Layer.LogicalVolume layer, VgLayers layers, NodeName node, Context context, LvmFacts facts) {
+    LogicalVolume layer, VgLayers layers, NodeName node, Context context, LvmFacts facts) {
 
   List<Finding> findings() {
     return SnapshotVolume.of(layer, layers, context, facts).stream()

@@ -11,6 +11,7 @@ import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.graph.Layer;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
@@ -29,14 +30,14 @@ public record UndeclaredVolumes(NodeName node, Context context, LvmFacts facts) 
   public List<Finding> findings() {
     List<Finding> findings = new ArrayList<>();
     List<LayerName> declared =
-        VgLayers.on(context.cluster(), node).stream().map(Layer.VolumeGroup::name).toList();
+        VgLayers.on(context.cluster(), node).stream().map(VolumeGroup::name).toList();
     facts.groups().found().stream()
         .flatMap(List::stream)
         .filter(group -> isOurs(group.tags()) && LayerName.isValid(group.name()))
         .map(group -> new LayerName(group.name()))
         .filter(group -> !declared.contains(group))
         .forEach(group -> findings.add(group(group)));
-    for (Layer.VolumeGroup group : VgLayers.on(context.cluster(), node)) {
+    for (VolumeGroup group : VgLayers.on(context.cluster(), node)) {
       VgLayers layers = new VgLayers(group, context.cluster()).at(node);
       List<Lv> left = in(layers);
       left.stream()

@@ -19,7 +19,7 @@ import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.engine.step.BlankDevice;
 import io.cairn.graph.Below;
-import io.cairn.graph.Layer;
+import io.cairn.graph.InVolumeGroup;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Extents;
@@ -41,7 +41,7 @@ public record VgRules(VgLayers layers, NodeName node, Context context, LvmFacts 
   /** The findings of the group and its volumes. */
   public List<Finding> findings() {
     List<Finding> findings = new ArrayList<>(forGroup());
-    for (Layer.InGroup layer : layers.all()) {
+    for (InVolumeGroup layer : layers.all()) {
       LvRules rules = new LvRules(layer, layers, node, context, facts);
       findings.addAll(rules.findings());
       findings.addAll(rules.kept());

@@ -6,7 +6,9 @@ import io.cairn.engine.lvm.state.LvmPaths;
 import io.cairn.engine.step.BlankDevice;
 import io.cairn.engine.step.Command;
 import io.cairn.graph.Cache;
-import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.ThinVolume;
 import io.cairn.graph.VgLayout.Part;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
@@ -105,7 +107,7 @@ public final class LvmCommands {
 
   /** Creates the cache pool or cache volume. */
   public static Command createCache(
-      LayerName group, Layer.LogicalVolume volume, String tag, Part part, List<DevicePath> on) {
+      LayerName group, LogicalVolume volume, String tag, Part part, List<DevicePath> on) {
     String name = AttachedCache.nameBeforeAttach(volume);
     return part.cacheMetadata().equals(Extents.NONE)
         ? createVolume(group, name, tag, part.cache(), on)
@@ -130,8 +132,7 @@ public final class LvmCommands {
   }
 
   /** Attaches the cache to the volume. */
-  public static List<Command> attachCache(
-      LayerName group, Layer.LogicalVolume volume, Cache cache) {
+  public static List<Command> attachCache(LayerName group, LogicalVolume volume, Cache cache) {
     String target = group + "/" + volume.name();
     String from = group + "/" + AttachedCache.nameBeforeAttach(volume);
     return switch (cache.kind()) {
@@ -172,7 +173,7 @@ public final class LvmCommands {
    * the pools.
    */
   public static Command createPool(
-      LayerName group, Layer.ThinPool pool, String tag, Part part, List<DevicePath> on) {
+      LayerName group, ThinPool pool, String tag, Part part, List<DevicePath> on) {
     return create(
         group,
         on,
@@ -243,13 +244,12 @@ public final class LvmCommands {
   }
 
   /** The pool's chunk size: as declared, else as LVM would choose. */
-  public static Size chunk(Layer.ThinPool pool, Part part) {
+  public static Size chunk(ThinPool pool, Part part) {
     return pool.chunk()
         .orElseGet(() -> PoolMetadata.chunkOf(part.data().plus(part.metadata()).size()));
   }
 
-  public static Command createThin(
-      LayerName group, Layer.ThinVolume volume, LayerName pool, String tag) {
+  public static Command createThin(LayerName group, ThinVolume volume, LayerName pool, String tag) {
     return create(
         group,
         List.of(),

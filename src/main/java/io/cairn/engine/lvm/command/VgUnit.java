@@ -6,7 +6,8 @@ import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
@@ -45,7 +46,7 @@ public final class VgUnit {
   }
 
   public static ManagedFile file(
-      Layer.VolumeGroup group, NodeName node, List<DevicePath> devices, Cluster cluster, Use use) {
+      VolumeGroup group, NodeName node, List<DevicePath> devices, Cluster cluster, Use use) {
     if (group.isExisting()) {
       return existing(new VgLayers(group, cluster).at(node));
     }
@@ -93,7 +94,7 @@ public final class VgUnit {
 
   // LVM checks the metadata of thin pools first, which took half an hour with many snapshots
   private static String moving(
-      Layer.VolumeGroup group, Layer.Drbd base, String arguments, Cluster cluster, Use use) {
+      VolumeGroup group, Drbd base, String arguments, Cluster cluster, Use use) {
     return Script.of(
             """
             [Unit]
@@ -121,8 +122,7 @@ public final class VgUnit {
 
   // not after sysinit.target, which waits for the file systems of /etc/fstab; they may need this
   // group
-  private static String lasting(
-      Layer.VolumeGroup group, String script, String arguments, String after) {
+  private static String lasting(VolumeGroup group, String script, String arguments, String after) {
     return Script.of(
             """
             [Unit]

@@ -5,13 +5,13 @@ import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Shell;
 
 /** A logical volume of the administrator's that becomes Cairn's while it is in use. */
-public record AdoptedVolume(Layer.LogicalVolume volume, NodeName node, Context context) {
+public record AdoptedVolume(LogicalVolume volume, NodeName node, Context context) {
   /**
    * Tags and extends the volume, in a script that has its device in {@code $disk}.
    *

@@ -20,7 +20,7 @@ import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cache;
-import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.VgLayout.Part;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
@@ -37,7 +37,7 @@ import java.util.Optional;
  * place, so the cache is detached and recreated.
  */
 record CachePlanner(
-    Layer.LogicalVolume volume, VgLayers layers, NodeName node, Context context, LvmFacts facts) {
+    LogicalVolume volume, VgLayers layers, NodeName node, Context context, LvmFacts facts) {
 
   /** The condition that all caches to be removed have released their extents. */
   static Condition freed(LayerName group, NodeName node) {

@@ -13,7 +13,7 @@ import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.engine.step.Effect;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.name.NodeName;
 import java.util.Optional;
 
@@ -28,7 +28,7 @@ import java.util.Optional;
  * {@code cachedlv_wcorig} and the former cache volume.
  */
 record CacheRepair(
-    Layer.LogicalVolume volume, VgLayers layers, NodeName node, Context context, LvmFacts facts) {
+    LogicalVolume volume, VgLayers layers, NodeName node, Context context, LvmFacts facts) {
 
   /** The cleanup step; empty if there are no leftover volumes. */
   Optional<Step.Builder> step() {

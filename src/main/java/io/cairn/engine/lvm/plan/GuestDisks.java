@@ -5,7 +5,7 @@ import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class GuestDisks {
   public static List<ManagedFile> files(NodeName node, Cluster cluster) {
     boolean isNested =
         VgLayers.on(cluster, node).stream()
-            .anyMatch((Layer.VolumeGroup group) -> PvVisibility.isOverVolume(group, node, cluster));
+            .anyMatch((VolumeGroup group) -> PvVisibility.isOverVolume(group, node, cluster));
     return isNested ? List.of(rule(), hook()) : List.of();
   }
 

@@ -16,7 +16,7 @@ import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cache;
-import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import java.util.ArrayList;
@@ -82,7 +82,7 @@ public record LostCacheDevice(VgLayers layers, NodeName node, Context context, L
   }
 
   /** The declared volume whose cache, attached or not, includes this part. */
-  private Optional<Layer.LogicalVolume> cached(Lv part) {
+  private Optional<LogicalVolume> cached(Lv part) {
     return layers.volumes().stream()
         .filter(
             volume ->
@@ -91,20 +91,20 @@ public record LostCacheDevice(VgLayers layers, NodeName node, Context context, L
         .findFirst();
   }
 
-  private Set<Layer.LogicalVolume> caches() {
+  private Set<LogicalVolume> caches() {
     return onMissingDevice().stream()
         .flatMap(part -> cached(part).stream())
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
-  private Optional<AttachedCache> there(Layer.LogicalVolume volume) {
+  private Optional<AttachedCache> there(LogicalVolume volume) {
     return facts
         .volume(layers.name(), volume.name().text())
         .flatMap(found -> AttachedCache.of(found, facts));
   }
 
   /** An lvconvert was interrupted between its two commits, see {@link CacheRepair}. */
-  private Optional<Lv> half(Layer.LogicalVolume volume) {
+  private Optional<Lv> half(LogicalVolume volume) {
     return facts
         .volume(layers.name(), volume.name() + "_corig")
         .filter(left -> left.type().equals("cache"))
@@ -113,7 +113,7 @@ public record LostCacheDevice(VgLayers layers, NodeName node, Context context, L
                 left.pool().equals(Optional.of(AttachedCache.nameBeforeAttach(volume) + "_cpool")));
   }
 
-  private Optional<String> holdsBack(Layer.LogicalVolume volume) {
+  private Optional<String> holdsBack(LogicalVolume volume) {
     Optional<AttachedCache> there = there(volume);
     if (there.isEmpty() && half(volume).isPresent()) {
       return Optional.empty();
@@ -143,14 +143,14 @@ public record LostCacheDevice(VgLayers layers, NodeName node, Context context, L
   /** The recovery steps; only valid without an {@link #obstacle}. */
   public List<Step> steps() {
     List<Step> steps = new ArrayList<>();
-    Set<Layer.LogicalVolume> caches = caches();
+    Set<LogicalVolume> caches = caches();
     caches.forEach(volume -> steps.add(detach(volume)));
     steps.add(reduce(caches));
     steps.add(activate());
     return List.copyOf(steps);
   }
 
-  private static Condition detached(Layer.LogicalVolume volume, NodeName node) {
+  private static Condition detached(LogicalVolume volume, NodeName node) {
     return LayerCondition.LOST_CACHE_DETACHED.of(volume.name(), node);
   }
 
@@ -158,7 +158,7 @@ public record LostCacheDevice(VgLayers layers, NodeName node, Context context, L
     return LayerCondition.LOST_DEVICE_REMOVED.of(layers.name(), node);
   }
 
-  private Step detach(Layer.LogicalVolume volume) {
+  private Step detach(LogicalVolume volume) {
     String target = layers.name() + "/" + volume.name();
     return Step.layer(volume.name(), "uncache", node)
         .says(
@@ -175,7 +175,7 @@ public record LostCacheDevice(VgLayers layers, NodeName node, Context context, L
         .build();
   }
 
-  private Step reduce(Set<Layer.LogicalVolume> caches) {
+  private Step reduce(Set<LogicalVolume> caches) {
     Step.Builder step =
         Step.layer(layers.name(), "reduce", node)
             .says(
@@ -221,11 +221,11 @@ public record LostCacheDevice(VgLayers layers, NodeName node, Context context, L
             .formatted(layers.name(), SAYS_NOT, SnapshotTags.cluster(context.cluster().name())));
   }
 
-  private Guard isWritethrough(Layer.LogicalVolume volume) {
+  private Guard isWritethrough(LogicalVolume volume) {
     return is("segtype,cache_mode", volume.name().text(), "cache writethrough");
   }
 
-  private Guard isPlain(Layer.LogicalVolume volume) {
+  private Guard isPlain(LogicalVolume volume) {
     return is("segtype", volume.name().text(), "linear");
   }
 
@@ -246,7 +246,7 @@ public record LostCacheDevice(VgLayers layers, NodeName node, Context context, L
   }
 
   /** The missing device holds only parts of these caches and LVM's spare. */
-  private Guard onlyCachesAreLost(Set<Layer.LogicalVolume> caches) {
+  private Guard onlyCachesAreLost(Set<LogicalVolume> caches) {
     String parts =
         caches.stream()
             .map(volume -> " | " + AttachedCache.nameBeforeAttach(volume) + "_*")

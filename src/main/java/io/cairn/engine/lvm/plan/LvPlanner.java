@@ -22,7 +22,10 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.Luks;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.ThinVolume;
 import io.cairn.graph.VgLayout.Part;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
@@ -58,13 +61,13 @@ final class LvPlanner {
     if (allocation.isEmpty() || !allocation.get().fits()) {
       return steps;
     }
-    for (Layer.LogicalVolume volume : layers.volumes()) {
+    for (LogicalVolume volume : layers.volumes()) {
       create(volume, allocation.get()).ifPresent(steps::add);
       steps.addAll(
           new CachePlanner(volume, layers, node, context, facts)
               .steps(allocation.get().part(volume.name())));
     }
-    for (Layer.ThinPool pool : layers.pools()) {
+    for (ThinPool pool : layers.pools()) {
       create(pool, allocation.get()).or(() -> configureAutoextend(pool)).ifPresent(steps::add);
       layers.thinVolumes(pool).forEach(thin -> create(thin, pool).ifPresent(steps::add));
     }
@@ -132,7 +135,7 @@ final class LvPlanner {
         : step.guard(guards.hasNo(name)).runs(commands).check(guards.isMade(name, type, size));
   }
 
-  private Optional<Step> create(Layer.LogicalVolume volume, ExtentAllocation allocation) {
+  private Optional<Step> create(LogicalVolume volume, ExtentAllocation allocation) {
     if (observed(volume.name()).isPresent()) {
       return Optional.empty();
     }
@@ -185,7 +188,7 @@ final class LvPlanner {
     return LayerCondition.CREATED.of(volume, node);
   }
 
-  private Optional<Step> create(Layer.ThinPool pool, ExtentAllocation allocation) {
+  private Optional<Step> create(ThinPool pool, ExtentAllocation allocation) {
     if (observed(pool.name()).isPresent()) {
       return Optional.empty();
     }
@@ -222,11 +225,11 @@ final class LvPlanner {
     return Optional.of(step.build());
   }
 
-  private boolean isLimited(Layer.ThinPool pool) {
+  private boolean isLimited(ThinPool pool) {
     return PoolExtensionPvs.isLimited(pool, layers, node, context);
   }
 
-  private String overcommitment(Layer.ThinPool pool, Size data) {
+  private String overcommitment(ThinPool pool, Size data) {
     return new Overcommitment(layers.thinVolumes(pool), data)
         .inWords()
         .map(s -> "; " + s)
@@ -234,7 +237,7 @@ final class LvPlanner {
   }
 
   /** Supplies the settings that an existing pool lacks. */
-  private Optional<Step> configureAutoextend(Layer.ThinPool pool) {
+  private Optional<Step> configureAutoextend(ThinPool pool) {
     Lv there = observed(pool.name()).orElseThrow();
     List<Command> commands = new ArrayList<>();
     List<String> why = new ArrayList<>();
@@ -266,7 +269,7 @@ final class LvPlanner {
     return Optional.of(step.build());
   }
 
-  private Optional<Step> create(Layer.ThinVolume volume, Layer.ThinPool pool) {
+  private Optional<Step> create(ThinVolume volume, ThinPool pool) {
     if (observed(volume.name()).isPresent()) {
       return Optional.empty();
     }

@@ -6,7 +6,7 @@ import io.cairn.engine.lvm.state.FilterPattern;
 import io.cairn.engine.lvm.state.LvmPaths;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.ManagedFile;
-import io.cairn.graph.Layer;
+import io.cairn.graph.ThinPool;
 import io.cairn.graph.storage.AutoExtend;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -122,7 +122,7 @@ public final class LvmConfig {
   }
 
   /** The pool's autoextend profile, which applies to its metadata too. */
-  static ManagedFile profile(Layer.ThinPool pool) {
+  static ManagedFile profile(ThinPool pool) {
     AutoExtend grow = pool.autoExtend();
     String name = LvmPaths.profileName(pool.name());
     return ManagedFile.whole(

@@ -24,8 +24,19 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.Luks;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.ThinVolume;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.Volume;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
@@ -81,17 +92,17 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
 
   private boolean goesWithIt(Lv volume) {
     return switch (layer) {
-      case Layer.VolumeGroup group -> !group.isExisting();
-      case Layer.ThinPool pool -> volume.pool().filter(pool.name().text()::equals).isPresent();
+      case VolumeGroup group -> !group.isExisting();
+      case ThinPool pool -> volume.pool().filter(pool.name().text()::equals).isPresent();
       // a thin snapshot does not depend on its origin
-      case Layer.Existing _,
-          Layer.Partition _,
-          Layer.Raid _,
+      case ExistingLayer _,
+          Partition _,
+          Raid _,
           Luks _,
-          Layer.Volume _,
-          Layer.Drbd _,
-          Layer.FileSystem _,
-          Layer.Top _ ->
+          Volume _,
+          Drbd _,
+          FileSystem _,
+          TopLayer _ ->
           volume.origin().filter(layer.name().text()::equals).isPresent()
               && !volume.type().equals("thin");
     };
@@ -103,7 +114,7 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
       named.add(declared.name().text());
       SnapshotVolume.of(declared, layers, context, facts)
           .forEach(snapshot -> named.add(snapshot.volume().name()));
-      if (declared instanceof Layer.LogicalVolume volume) {
+      if (declared instanceof LogicalVolume volume) {
         named.add(AttachedCache.nameBeforeAttach(volume));
       }
     }
@@ -115,7 +126,7 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
     if (isFirst()) {
       steps.addAll(new VgRepair(layers, node, context, facts).beforeRemoval());
     }
-    if (layer instanceof Layer.VolumeGroup) {
+    if (layer instanceof VolumeGroup) {
       steps.addAll(group(node, facts));
     } else {
       SnapshotUnits.destroy(layer, node, context).ifPresent(steps::add);
@@ -178,7 +189,7 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
             .effect(Effect.DESTRUCTIVE)
             .guard(guards().isOurs())
             .needs(VgRepair.repaired(layers.name(), node));
-    if (layer instanceof Layer.ThinVolume) {
+    if (layer instanceof ThinVolume) {
       step.needs(SnapshotUnits.ended(layer.name(), node));
     }
     for (String snapshot : snapshots) {
@@ -189,12 +200,12 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
       step.guard(guards().isOurs(name, there.get().type()))
           .guard(guards().isClosed(name))
           .guard(
-              layer instanceof Layer.ThinPool
+              layer instanceof ThinPool
                   ? guards().isEmptyPool(name)
                   : guards().hasNoThickSnapshotBut(name, snapshots));
       commands.add(LvmCommands.removeVolume(layers.name(), name));
     }
-    if (layer instanceof Layer.LogicalVolume volume && isLoose(volume, facts)) {
+    if (layer instanceof LogicalVolume volume && isLoose(volume, facts)) {
       step.guard(guards().isClosed(AttachedCache.nameBeforeAttach(volume)));
       commands.add(LvmCommands.removeVolume(layers.name(), AttachedCache.nameBeforeAttach(volume)));
     }
@@ -207,7 +218,7 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
   }
 
   /** Whether the volume's cache exists and is not attached. */
-  private boolean isLoose(Layer.LogicalVolume volume, LvmFacts facts) {
+  private boolean isLoose(LogicalVolume volume, LvmFacts facts) {
     return facts
         .volume(layers.name(), AttachedCache.nameBeforeAttach(volume))
         .filter(layers::mayOwn)
@@ -253,7 +264,7 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
 
   /** Whether this is the node's lowest group, and all others are removed with it. */
   private boolean isLastOn(NodeName node) {
-    List<Layer.VolumeGroup> groups = VgLayers.on(context.cluster(), node);
+    List<VolumeGroup> groups = VgLayers.on(context.cluster(), node);
     return groups.getFirst().equals(layer)
         && groups.stream().allMatch(context::mayDestroy)
         && !OmittedLayers.on(node, context).hasAny(InstalledUnit.Kind.VOLUME_GROUP);
@@ -273,7 +284,7 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
       // its copy of the filter would hide a freed device that the system's group is extended onto
       step.runs(FilterPlanner.renewal(facts.node()));
     }
-    for (Layer.VolumeGroup group : VgLayers.on(context.cluster(), node)) {
+    for (VolumeGroup group : VgLayers.on(context.cluster(), node)) {
       step.needs(removed(group, node), Condition.gone(group.name(), node));
     }
     return step.build();

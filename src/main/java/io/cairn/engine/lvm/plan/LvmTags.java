@@ -8,7 +8,7 @@ import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The cluster's tag, which makes a hand-built volume group and its declared volumes Cairn's. */
-public record LvmTags(Layer.VolumeGroup group, NodeName node, Context context) {
+public record LvmTags(VolumeGroup group, NodeName node, Context context) {
   /** The step that adds the missing tags. */
   public Optional<Step.Builder> step() {
     List<Command> commands = commands();

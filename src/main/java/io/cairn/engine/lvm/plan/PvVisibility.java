@@ -13,8 +13,17 @@ import io.cairn.engine.lvm.state.LvmPaths;
 import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
+import io.cairn.graph.LvmLayer;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.Volume;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.ExistingDevice;
@@ -38,7 +47,7 @@ import java.util.Set;
 public record PvVisibility(
     List<DevicePath> physicalVolumes,
     List<DevicePath> hidden,
-    List<Layer.VolumeGroup> groups,
+    List<VolumeGroup> groups,
     Nesting nesting,
     List<FilterPattern> kept) {
   private static final FilterPattern ALL_VOLUMES =
@@ -75,7 +84,7 @@ public record PvVisibility(
             ? Nesting.NESTED
             : Nesting.FLAT;
     for (Layer layer : cluster.bottomUpOn(node)) {
-      if (layer instanceof Layer.VolumeGroup) {
+      if (layer instanceof VolumeGroup) {
         members.addAll(context.devicesBelow(layer, node));
         nesting = isOverVolume(layer, node, cluster) ? Nesting.NESTED : nesting;
       } else if (exposesUpperContent(layer)) {
@@ -116,12 +125,12 @@ public record PvVisibility(
   /** Whether the devices below such a layer hold the same data at the same offsets. */
   private static boolean exposesUpperContent(Layer layer) {
     return switch (layer) {
-      case Layer.Drbd _, Layer.Raid _ -> true;
+      case Drbd _, Raid _ -> true;
       case Luks _ -> false;
       // LVM itself hides its internal volumes, by name, and disks with a partition table
-      case Layer.Partition _, Layer.Lvm _, Layer.FileSystem _, Layer.Top _ -> false;
+      case Partition _, LvmLayer _, FileSystem _, TopLayer _ -> false;
       // LVM found its way around the members of an existing array before Cairn came
-      case Layer.Existing _ -> false;
+      case ExistingLayer _ -> false;
     };
   }
 
@@ -133,8 +142,8 @@ public record PvVisibility(
   }
 
   private static boolean isVolume(Layer layer) {
-    return layer instanceof Layer.Volume
-        || layer instanceof Layer.Existing(_, _, _, ExistingDevice.Volume _);
+    return layer instanceof Volume
+        || layer instanceof ExistingLayer(_, _, _, ExistingDevice.Volume _);
   }
 
   /**
@@ -150,7 +159,7 @@ public record PvVisibility(
     for (DevicePath device : hidden) {
       patterns.add(FilterPattern.exactly(REJECT, device.text()));
     }
-    for (Layer.VolumeGroup group : groups) {
+    for (VolumeGroup group : groups) {
       patterns.add(FilterPattern.beginning(REJECT, "/dev/" + group.name() + "/", ""));
       // another group, such as VG1-x beside VG1, has a doubled hyphen
       patterns.add(FilterPattern.beginning(REJECT, LvmPaths.mappedGroup(group.name()), "[^-]"));

@@ -23,8 +23,17 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.Volume;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Extents;
@@ -51,7 +60,7 @@ public record VgLayerInsertion(
    * exist yet.
    */
   public static Optional<VgLayerInsertion> of(
-      Layer.VolumeGroup group, NodeName node, Context context, LvmFacts facts) {
+      VolumeGroup group, NodeName node, Context context, LvmFacts facts) {
     return context
         .pendingInsertion(group, node)
         .map(
@@ -133,14 +142,8 @@ public record VgLayerInsertion(
         .filter(
             layer ->
                 switch (layer) {
-                  case Layer.Volume _, Layer.ThinPool _, Layer.FileSystem _, Layer.Top _ -> false;
-                  case Layer.Partition _,
-                      Layer.Raid _,
-                      Luks _,
-                      Layer.Existing _,
-                      Layer.VolumeGroup _,
-                      Layer.Drbd _ ->
-                      true;
+                  case Volume _, ThinPool _, FileSystem _, TopLayer _ -> false;
+                  case Partition _, Raid _, Luks _, ExistingLayer _, VolumeGroup _, Drbd _ -> true;
                 })
         .findFirst();
   }

@@ -26,7 +26,8 @@ import io.cairn.engine.step.Step;
 import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Below;
-import io.cairn.graph.Layer;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -177,7 +178,7 @@ public final class VgPlanner {
   }
 
   /** Removes the profile of a pool's former name. */
-  private Optional<Step> forget(Layer.ThinPool pool) {
+  private Optional<Step> forget(ThinPool pool) {
     return pool.was()
         .map(LvmPaths::profile)
         .filter(path -> facts.node().file(path).found().isPresent())
@@ -212,7 +213,7 @@ public final class VgPlanner {
   }
 
   /** The group whose step also installs the script that all groups on the node share. */
-  private static Layer.VolumeGroup lowest(NodeName node, Context context) {
+  private static VolumeGroup lowest(NodeName node, Context context) {
     return VgLayers.on(context.cluster(), node).getFirst();
   }
 

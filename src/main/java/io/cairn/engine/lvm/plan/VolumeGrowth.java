@@ -18,6 +18,9 @@ import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.ThinVolume;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.PoolMetadata;
@@ -55,7 +58,7 @@ public record VolumeGrowth(VgLayers layers, NodeName node, Context context, LvmF
   }
 
   /** Whether an existing pool grows, to its declared size or into the group's free space. */
-  public boolean extendsPool(Layer.ThinPool pool) {
+  public boolean extendsPool(ThinPool pool) {
     return declared(pool).flatMap(wanted -> smaller(pool, wanted)).isPresent()
         || pendingAutoextend(pool).isPresent();
   }
@@ -134,7 +137,7 @@ public record VolumeGrowth(VgLayers layers, NodeName node, Context context, LvmF
                 2 * Extents.SIZE.bytes()));
   }
 
-  private Optional<Step> volume(Layer.LogicalVolume volume) {
+  private Optional<Step> volume(LogicalVolume volume) {
     if (context.isConverted(volume, node)) {
       return Optional.empty();
     }
@@ -145,7 +148,7 @@ public record VolumeGrowth(VgLayers layers, NodeName node, Context context, LvmF
         () -> "the file declares " + volume.size() + left());
   }
 
-  private Optional<Step> thin(Layer.ThinVolume volume) {
+  private Optional<Step> thin(ThinVolume volume) {
     return extend(
         volume,
         "thin volume",
@@ -183,7 +186,7 @@ public record VolumeGrowth(VgLayers layers, NodeName node, Context context, LvmF
 
   /** The volume's type when it grows, which is after an unwanted cache is detached. */
   private String typeOf(Lv there, Layer layer) {
-    return layer instanceof Layer.LogicalVolume volume
+    return layer instanceof LogicalVolume volume
             && ExtentAllocation.of(layers, node, context, facts)
                 .map(allocation -> allocation.part(volume.name()))
                 .filter(new CachePlanner(volume, layers, node, context, facts)::detaches)
@@ -198,11 +201,11 @@ public record VolumeGrowth(VgLayers layers, NodeName node, Context context, LvmF
         .orElse("");
   }
 
-  private Optional<Step> pool(Layer.ThinPool pool) {
+  private Optional<Step> pool(ThinPool pool) {
     return facts.volume(layers.name(), pool.name().text()).flatMap(there -> pool(pool, there));
   }
 
-  private Optional<Step> pool(Layer.ThinPool pool, Lv there) {
+  private Optional<Step> pool(ThinPool pool, Lv there) {
     Optional<Size> data = declared(pool).filter(wanted -> there.size().compareTo(wanted) < 0);
     Optional<Size> metadata = metadata(pool, there);
     if (data.isEmpty() && metadata.isEmpty()) {
@@ -252,7 +255,7 @@ public record VolumeGrowth(VgLayers layers, NodeName node, Context context, LvmF
   }
 
   /** Runs the autoextend step that failed earlier for lack of free space. */
-  private Optional<Step> pendingAutoextend(Layer.ThinPool pool) {
+  private Optional<Step> pendingAutoextend(ThinPool pool) {
     String name = pool.name().text();
     return facts
         .volume(layers.name(), name)
@@ -273,7 +276,7 @@ public record VolumeGrowth(VgLayers layers, NodeName node, Context context, LvmF
   }
 
   /** A pool that is pinned to some devices cannot use the others. */
-  private boolean isFreeFor(Layer.ThinPool pool, Size step) {
+  private boolean isFreeFor(ThinPool pool, Size step) {
     PoolExtensionPvs place = new PoolExtensionPvs(layers.name(), pool.name(), facts);
     return !PoolExtensionPvs.isLimited(pool, layers, node, context)
         || place.free().filter(free -> free.size().compareTo(step) >= 0).isPresent();
@@ -307,7 +310,7 @@ public record VolumeGrowth(VgLayers layers, NodeName node, Context context, LvmF
    * The wanted metadata size, if the pool has less: as declared, else as its chunk size requires.
    * The metadata of a pool sized by percentage grows with the pool automatically.
    */
-  private static Optional<Size> metadata(Layer.ThinPool pool, Lv there) {
+  private static Optional<Size> metadata(ThinPool pool, Lv there) {
     return pool.metadata()
         .or(
             () ->
@@ -320,7 +323,7 @@ public record VolumeGrowth(VgLayers layers, NodeName node, Context context, LvmF
         .filter(size -> there.metadata().filter(has -> has.compareTo(size) < 0).isPresent());
   }
 
-  private String promised(Layer.ThinVolume volume) {
+  private String promised(ThinVolume volume) {
     return layers.pools().stream()
         .filter(pool -> layers.thinVolumes(pool).contains(volume))
         .flatMap(pool -> poolSize(pool).map(of -> new Overcommitment(layers.thinVolumes(pool), of)))
@@ -330,7 +333,7 @@ public record VolumeGrowth(VgLayers layers, NodeName node, Context context, LvmF
         .orElse("");
   }
 
-  private Stream<Size> poolSize(Layer.ThinPool pool) {
+  private Stream<Size> poolSize(ThinPool pool) {
     return facts.volume(layers.name(), pool.name().text()).stream()
         .map(there -> larger(declared(pool).orElse(there.size()), there));
   }

@@ -14,6 +14,7 @@ import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.PlanSymbol;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Volume;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ public record VolumeShrinking(VgLayers layers, NodeName node, Context context, L
   }
 
   private static boolean canBeCut(Layer layer) {
-    return layer instanceof Layer.Volume;
+    return layer instanceof Volume;
   }
 
   private LvmGuards guards() {

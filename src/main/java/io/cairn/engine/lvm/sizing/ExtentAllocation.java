@@ -5,6 +5,8 @@ import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
+import io.cairn.graph.ThinPool;
 import io.cairn.graph.VgLayout;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
@@ -75,7 +77,7 @@ public record ExtentAllocation(
     List<DevicePath> on = place(placeOf(layer), node, context);
     needs.add(new SpaceDemand(layer.name().text(), data(layer, part, capacity), on));
     needs.add(new SpaceDemand("the metadata of " + layer.name(), part.metadata(), on));
-    if (layer instanceof Layer.LogicalVolume volume && volume.cache().isPresent()) {
+    if (layer instanceof LogicalVolume volume && volume.cache().isPresent()) {
       List<DevicePath> fast = place(volume.cache().map(cache -> cache.on()), node, context);
       needs.add(new SpaceDemand("the cache of " + layer.name(), part.cache(), fast));
       needs.add(new SpaceDemand("the cache metadata", part.cacheMetadata(), fast));
@@ -100,9 +102,9 @@ public record ExtentAllocation(
   }
 
   private static Optional<Below> placeOf(Layer layer) {
-    return layer instanceof Layer.LogicalVolume volume
+    return layer instanceof LogicalVolume volume
         ? volume.on()
-        : layer instanceof Layer.ThinPool pool ? pool.on() : Optional.empty();
+        : layer instanceof ThinPool pool ? pool.on() : Optional.empty();
   }
 
   /** The declared physical volumes on that node; empty if any will do. */

@@ -1,6 +1,6 @@
 package io.cairn.engine.lvm.sizing;
 
-import io.cairn.graph.Layer;
+import io.cairn.graph.ThinVolume;
 import io.cairn.graph.unit.Size;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  *
  * @param data the pool's size
  */
-public record Overcommitment(List<Layer.ThinVolume> volumes, Size data) {
+public record Overcommitment(List<ThinVolume> volumes, Size data) {
   public Overcommitment {
     volumes = List.copyOf(volumes);
   }

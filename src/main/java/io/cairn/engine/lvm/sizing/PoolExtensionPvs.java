@@ -6,7 +6,7 @@ import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.Vg;
 import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.engine.step.Command;
-import io.cairn.graph.Layer;
+import io.cairn.graph.ThinPool;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -23,8 +23,7 @@ import java.util.Optional;
  */
 public record PoolExtensionPvs(LayerName group, LayerName pool, LvmFacts facts) {
   /** Whether the pool is pinned to devices, and the group has others on the node. */
-  public static boolean isLimited(
-      Layer.ThinPool pool, VgLayers layers, NodeName node, Context context) {
+  public static boolean isLimited(ThinPool pool, VgLayers layers, NodeName node, Context context) {
     List<DevicePath> on = ExtentAllocation.place(pool.on(), node, context);
     return !on.isEmpty()
         && (layers.isExisting() || !on.containsAll(context.devicesBelow(layers.group(), node)));

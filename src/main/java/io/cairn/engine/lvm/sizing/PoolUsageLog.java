@@ -5,7 +5,7 @@ import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.graph.Layer;
+import io.cairn.graph.ThinPool;
 import io.cairn.graph.name.LayerName;
 import io.cairn.shell.Reply;
 import java.time.Duration;
@@ -75,8 +75,7 @@ public record PoolUsageLog(long now, List<Sample> samples) {
   }
 
   /** Predicts when the pool will be full, counting the free space available to autoextend. */
-  public static Optional<Pace> pace(
-      Layer.ThinPool pool, VgLayers layers, Lv volume, LvmFacts facts) {
+  public static Optional<Pace> pace(ThinPool pool, VgLayers layers, Lv volume, LvmFacts facts) {
     boolean grows = pool.autoExtend().isOn() && volume.monitoring() == Lv.Monitoring.WATCHED;
     long more =
         grows

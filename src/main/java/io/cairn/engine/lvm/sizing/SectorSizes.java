@@ -6,7 +6,8 @@ import io.cairn.diagnostic.Location;
 import io.cairn.engine.Context;
 import io.cairn.graph.Below;
 import io.cairn.graph.Below.Backing;
-import io.cairn.graph.Layer;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
 import java.util.Comparator;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
  * The logical sector sizes of a group's devices. LVM refuses to mix them in a group (lvm.conf(5),
  * {@code allow_mixed_block_sizes}), but would say so only after the arrays below are created.
  */
-public record SectorSizes(Layer.VolumeGroup group, NodeName node, Context context) {
+public record SectorSizes(VolumeGroup group, NodeName node, Context context) {
   /** The finding if the group's declared devices have different sector sizes. */
   public Optional<Finding> mixed() {
     Map<String, Size> sizes = new LinkedHashMap<>();
@@ -49,8 +50,8 @@ public record SectorSizes(Layer.VolumeGroup group, NodeName node, Context contex
 
   private boolean hasDevice(Backing backing) {
     return !(backing instanceof Below.OnLayer(var name)
-        && (context.cluster().layer(name) instanceof Layer.VolumeGroup
-            || context.cluster().layer(name) instanceof Layer.ThinPool));
+        && (context.cluster().layer(name) instanceof VolumeGroup
+            || context.cluster().layer(name) instanceof ThinPool));
   }
 
   private Optional<Size> shown(Backing backing) {

@@ -11,6 +11,8 @@ import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Neighbors;
+import io.cairn.graph.Raid;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -47,15 +49,14 @@ public record VgCapacity(
    * As observed, or computed from the devices before the group exists. Empty if a size is unknown.
    */
   public static Optional<VgCapacity> of(
-      Layer.VolumeGroup group, NodeName node, Context context, LvmFacts facts) {
+      VolumeGroup group, NodeName node, Context context, LvmFacts facts) {
     Optional<Vg> there = facts.group(group.name());
     return there.isPresent()
         ? Optional.of(observed(group, there.get(), facts, node, context))
         : expected(group, node, context).filter(_ -> !group.isExisting());
   }
 
-  private static Optional<VgCapacity> expected(
-      Layer.VolumeGroup group, NodeName node, Context context) {
+  private static Optional<VgCapacity> expected(VolumeGroup group, NodeName node, Context context) {
     Map<DevicePath, Extents> byDevice = new LinkedHashMap<>();
     for (Below.Backing backing : context.cluster().allBelow(group, node)) {
       Optional<Size> size = context.size(backing, node);
@@ -73,7 +74,7 @@ public record VgCapacity(
   private static Size dataStart(Below.Backing backing, NodeName node, Context context) {
     Optional<Layer> provider = Neighbors.in(context.cluster()).provider(backing, node);
     if (provider.isPresent()
-        && provider.get() instanceof Layer.Raid raid
+        && provider.get() instanceof Raid raid
         && raid.level() != RaidLevel.RAID1) {
       int members = context.cluster().allBelow(raid, node).size();
       return new Size(Extents.DATA_START.bytes() + members * CHUNK.bytes());
@@ -86,7 +87,7 @@ public record VgCapacity(
   }
 
   private static VgCapacity observed(
-      Layer.VolumeGroup layer, Vg group, LvmFacts facts, NodeName node, Context context) {
+      VolumeGroup layer, Vg group, LvmFacts facts, NodeName node, Context context) {
     Map<DevicePath, Extents> byDevice = new LinkedHashMap<>();
     for (DevicePath device : context.devicesBelow(layer, node)) {
       facts.members(layer.name()).stream()
@@ -122,7 +123,7 @@ public record VgCapacity(
   }
 
   private static List<Below.Backing> takenIn(
-      Layer.VolumeGroup layer, NodeName node, Context context, LvmFacts facts) {
+      VolumeGroup layer, NodeName node, Context context, LvmFacts facts) {
     return VgExtension.of(new VgLayers(layer, context.cluster()), node, context, facts)
         .map(VgExtension::backings)
         .orElseGet(List::of);
@@ -133,11 +134,7 @@ public record VgCapacity(
    * empty if that changes nothing.
    */
   public static Optional<Extents> grown(
-      Below.Backing backing,
-      Layer.VolumeGroup layer,
-      NodeName node,
-      Context context,
-      LvmFacts facts) {
+      Below.Backing backing, VolumeGroup layer, NodeName node, Context context, LvmFacts facts) {
     DevicePath device = context.device(backing, node);
     return facts.members(layer.name()).stream()
         .filter(pv -> !layer.isExisting() && isAt(pv, device, facts.node()))

@@ -2,8 +2,17 @@ package io.cairn.engine.lvm.sizing;
 
 import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
+import io.cairn.graph.ExistingLayer;
+import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Luks;
+import io.cairn.graph.Partition;
+import io.cairn.graph.Raid;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.TopLayer;
+import io.cairn.graph.Volume;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.unit.Size;
 import java.util.Optional;
 
@@ -26,14 +35,14 @@ public record VgGrowthAdvice(VgLayers layers) {
         .flatMap(
             lower ->
                 switch (lower) {
-                  case Layer.Volume _, Layer.Partition _ -> lower.fixedSize().map(_ -> lower);
-                  case Layer.Drbd _, Luks _ -> below(lower, cluster);
-                  case Layer.Raid _,
-                      Layer.Existing _,
-                      Layer.VolumeGroup _,
-                      Layer.ThinPool _,
-                      Layer.FileSystem _,
-                      Layer.Top _ ->
+                  case Volume _, Partition _ -> lower.fixedSize().map(_ -> lower);
+                  case Drbd _, Luks _ -> below(lower, cluster);
+                  case Raid _,
+                      ExistingLayer _,
+                      VolumeGroup _,
+                      ThinPool _,
+                      FileSystem _,
+                      TopLayer _ ->
                       Optional.empty();
                 });
   }

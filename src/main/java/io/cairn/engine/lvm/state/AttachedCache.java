@@ -1,7 +1,7 @@
 package io.cairn.engine.lvm.state;
 
 import io.cairn.graph.Cache;
-import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.unit.Size;
 import java.util.Optional;
 
@@ -90,7 +90,7 @@ public record AttachedCache(Lv volume, String pool, CacheGeometry shape) {
   }
 
   /** The name of a volume's cache until it is attached; no layer name can contain the plus sign. */
-  public static String nameBeforeAttach(Layer.LogicalVolume volume) {
+  public static String nameBeforeAttach(LogicalVolume volume) {
     return nameBeforeAttach(volume.name().text());
   }
 

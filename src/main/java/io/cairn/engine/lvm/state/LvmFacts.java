@@ -3,7 +3,7 @@ package io.cairn.engine.lvm.state;
 import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.fact.PreviousNames.Rename;
 import io.cairn.engine.fact.Seen;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.unit.Extents;
@@ -178,7 +178,7 @@ public record LvmFacts(
   }
 
   /** The UUIDs of duplicate physical volumes in undeclared volume groups. */
-  public Set<String> foreignDuplicates(List<Layer.VolumeGroup> groups) {
+  public Set<String> foreignDuplicates(List<VolumeGroup> groups) {
     Set<String> declared =
         groups.stream().map(group -> group.name().text()).collect(Collectors.toSet());
     Set<String> foreign =
@@ -195,7 +195,7 @@ public record LvmFacts(
   }
 
   /** The allocated segments on the group's device; empty if the node does not report them. */
-  public List<Segment> segments(Layer.VolumeGroup group) {
+  public List<Segment> segments(VolumeGroup group) {
     return node.reply(NODE_PROBE).stream()
         .flatMap(reply -> Segment.parse(group.name(), reply.out()))
         .toList();

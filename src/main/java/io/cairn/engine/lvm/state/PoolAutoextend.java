@@ -1,6 +1,6 @@
 package io.cairn.engine.lvm.state;
 
-import io.cairn.graph.Layer;
+import io.cairn.graph.ThinPool;
 import io.cairn.graph.unit.Size;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * dmeventd(8) extends the pool. After failures for lack of free space it backs off, up to 43
  * minutes between attempts (dmeventd_thin.c, MAX_FAILS).
  */
-public record PoolAutoextend(Layer.ThinPool pool, Lv volume) {
+public record PoolAutoextend(ThinPool pool, Lv volume) {
 
   /** The usage of data or metadata, whichever is higher, in percent. */
   private double fill() {

@@ -3,8 +3,14 @@ package io.cairn.engine.lvm.state;
 import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.InVolumeGroup;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.Mobility;
+import io.cairn.graph.Raid;
+import io.cairn.graph.ThinPool;
+import io.cairn.graph.ThinVolume;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
@@ -16,8 +22,8 @@ import java.util.stream.Stream;
  *
  * @param node limits them to that node; empty for all nodes
  */
-public record VgLayers(Layer.VolumeGroup group, Cluster cluster, Optional<NodeName> node) {
-  public VgLayers(Layer.VolumeGroup group, Cluster cluster) {
+public record VgLayers(VolumeGroup group, Cluster cluster, Optional<NodeName> node) {
+  public VgLayers(VolumeGroup group, Cluster cluster) {
     this(group, cluster, Optional.empty());
   }
 
@@ -34,49 +40,49 @@ public record VgLayers(Layer.VolumeGroup group, Cluster cluster, Optional<NodeNa
   }
 
   /** The groups of the whole cluster, from the bottom up. */
-  public static List<Layer.VolumeGroup> all(Cluster cluster) {
-    return only(Layer.VolumeGroup.class, cluster.bottomUp().stream());
+  public static List<VolumeGroup> all(Cluster cluster) {
+    return only(VolumeGroup.class, cluster.bottomUp().stream());
   }
 
   /** The groups that are on that node, from the bottom up. */
-  public static List<Layer.VolumeGroup> on(Cluster cluster, NodeName node) {
-    return only(Layer.VolumeGroup.class, cluster.bottomUpOn(node).stream());
+  public static List<VolumeGroup> on(Cluster cluster, NodeName node) {
+    return only(VolumeGroup.class, cluster.bottomUpOn(node).stream());
   }
 
   /** The group of that volume, pool or thin volume. */
   public static VgLayers of(Layer layer, Cluster cluster) {
     Layer at = layer;
-    while (!(at instanceof Layer.VolumeGroup)) {
+    while (!(at instanceof VolumeGroup)) {
       at = cluster.lowerLayers(at).getFirst();
     }
-    return new VgLayers((Layer.VolumeGroup) at, cluster);
+    return new VgLayers((VolumeGroup) at, cluster);
   }
 
   public LayerName name() {
     return group.name();
   }
 
-  public List<Layer.LogicalVolume> volumes() {
-    return over(group, Layer.LogicalVolume.class);
+  public List<LogicalVolume> volumes() {
+    return over(group, LogicalVolume.class);
   }
 
-  public List<Layer.ThinPool> pools() {
-    return over(group, Layer.ThinPool.class);
+  public List<ThinPool> pools() {
+    return over(group, ThinPool.class);
   }
 
   /** The thin volumes of all pools in the volume group. */
-  public List<Layer.ThinVolume> thinVolumes() {
+  public List<ThinVolume> thinVolumes() {
     return pools().stream().flatMap(pool -> thinVolumes(pool).stream()).toList();
   }
 
-  public List<Layer.ThinVolume> thinVolumes(Layer.ThinPool pool) {
-    return over(pool, Layer.ThinVolume.class);
+  public List<ThinVolume> thinVolumes(ThinPool pool) {
+    return over(pool, ThinVolume.class);
   }
 
   /** All volumes, pools and thin volumes of the group, from the bottom up. */
-  public List<Layer.InGroup> all() {
-    return Stream.<List<? extends Layer.InGroup>>of(volumes(), pools(), thinVolumes())
-        .<Layer.InGroup>flatMap(List::stream)
+  public List<InVolumeGroup> all() {
+    return Stream.<List<? extends InVolumeGroup>>of(volumes(), pools(), thinVolumes())
+        .<InVolumeGroup>flatMap(List::stream)
         .toList();
   }
 
@@ -92,7 +98,7 @@ public record VgLayers(Layer.VolumeGroup group, Cluster cluster, Optional<NodeNa
             backing ->
                 isExisting()
                     && backing instanceof Below.OnLayer(var lower)
-                    && cluster.layer(lower) instanceof Layer.Raid)
+                    && cluster.layer(lower) instanceof Raid)
         .toList();
   }
 

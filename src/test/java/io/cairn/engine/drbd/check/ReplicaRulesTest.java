@@ -16,7 +16,7 @@ import io.cairn.engine.step.Command;
 import io.cairn.engine.step.Condition;
 import io.cairn.engine.step.Guard;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;
 import java.util.List;
@@ -62,7 +62,7 @@ class ReplicaRulesTest {
   @Test
   void copiesAllOfTheSideThatIsKeptOverAForeignDisk() {
     Context context = foreignDisk().context();
-    Layer.Drbd r0 = (Layer.Drbd) foreignDisk().layer("r0");
+    Drbd r0 = (Drbd) foreignDisk().layer("r0");
     SplitBrain split = ENGINE.splitBrain(r0, context).orElseThrow();
     Step discard =
         ENGINE.resolve(r0, split, N1, context).stream()

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Stack;
 import io.cairn.engine.drbd.state.ReplicationLink;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +32,7 @@ class WanRulesTest {
               r0: { type: drbd, over: /dev/disk/by-id/x, %2$s }
             """
                 .formatted(address, keys));
-    var link = new ReplicationLink(stack.context().cluster(), (Layer.Drbd) stack.layer("r0"));
+    var link = new ReplicationLink(stack.context().cluster(), (Drbd) stack.layer("r0"));
     assertThat(
             new WanRules(link).all().stream().map(Finding::seen).collect(Collectors.joining("; ")))
         .isEqualTo(seen);

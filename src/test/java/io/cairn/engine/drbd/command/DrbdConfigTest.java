@@ -11,7 +11,7 @@ import io.cairn.engine.drbd.state.ResourceFile;
 import io.cairn.engine.drbd.state.ResyncRate;
 import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -52,8 +52,8 @@ class DrbdConfigTest {
   private static ManagedFile resource(
       String prefix, DrbdConfig.Grammar grammar, String more, DrbdConfig.Resync resync) {
     String disk = "/dev/disk/by-id/virtio-store1";
-    Layer.Drbd declared =
-        (Layer.Drbd)
+    Drbd declared =
+        (Drbd)
             Stack.of("r0: { type: drbd, over: " + disk + ", nodes: [n1, n2]" + more + " }")
                 .layer("r0");
     return DrbdConfig.resource(
@@ -176,7 +176,7 @@ class DrbdConfigTest {
   @Test
   void appliesDeclaredSettingsToEveryConnectionAndBothStackedResources() throws Exception {
     Cluster cluster = vps(", options: { sndbuf-size: 2M }");
-    Layer.Drbd lower = (Layer.Drbd) cluster.layer(new LayerName("r0-lower"));
+    Drbd lower = (Drbd) cluster.layer(new LayerName("r0-lower"));
 
     assertThat(lower.options().settings()).isEqualTo(Map.of(DrbdSetting.SNDBUF_SIZE, 2L << 20));
     assertThat(accepted("9.2.0", mesh(cluster)).lines().filter(line -> line.contains("sndbuf")))
@@ -203,7 +203,7 @@ class DrbdConfigTest {
   }
 
   private static ManagedFile mesh(Cluster cluster) {
-    Layer.Drbd declared = (Layer.Drbd) cluster.layer(new LayerName("r0"));
+    Drbd declared = (Drbd) cluster.layer(new LayerName("r0"));
     return DrbdConfig.resource(
         new DrbdConfig.Resource(
             declared.name(),
@@ -230,7 +230,7 @@ class DrbdConfigTest {
             new DrbdConfig.Resource(
                 new LayerName("r0"),
                 new MinorPortAllocation.Slot(3, 7791),
-                (Layer.Drbd) stack.layer("r0"),
+                (Drbd) stack.layer("r0"),
                 new ResyncRate(35 * 1024, 3584, "as a test says"),
                 DrbdConfig.Resync.WHOLE,
                 List.of(peer("n1", "10.0.254.1", array), peer("n2", "10.0.254.2", array)),

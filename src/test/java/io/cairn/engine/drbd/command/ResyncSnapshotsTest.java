@@ -6,7 +6,7 @@ import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
 import io.cairn.engine.Stack;
 import io.cairn.engine.drbd.state.DeclaredResources;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ class ResyncSnapshotsTest {
 
   private static String handlers(String over, String more) {
     Stack stack = Stack.of(LAYERS.replace("OVER", over).replace("MORE", more));
-    return new ResyncSnapshots((Layer.Drbd) stack.layer("r0"), stack.context().cluster())
+    return new ResyncSnapshots((Drbd) stack.layer("r0"), stack.context().cluster())
         .handlers(List.of(new NodeName("n1"), new NodeName("n2")))
         .orElse("none");
   }

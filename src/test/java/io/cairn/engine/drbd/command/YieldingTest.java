@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.engine.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.lxc.LxcEngine;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
@@ -53,7 +53,7 @@ class YieldingTest {
   }
 
   private static String primary(Stack stack, NodeName node) {
-    return DrbdUnits.files((Layer.Drbd) stack.layer("r0"), node, stack.context().cluster()).stream()
+    return DrbdUnits.files((Drbd) stack.layer("r0"), node, stack.context().cluster()).stream()
         .filter(file -> file.path().endsWith("/cairn-primary-r0.service"))
         .findFirst()
         .orElseThrow()

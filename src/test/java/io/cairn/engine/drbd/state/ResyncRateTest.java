@@ -6,7 +6,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.engine.Context;
 import io.cairn.engine.Stack;
 import io.cairn.engine.drbd.DrbdEngine;
-import io.cairn.graph.Layer;
+import io.cairn.graph.Drbd;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,7 +36,7 @@ class ResyncRateTest {
   private static ResyncRate rate(String more, String files) {
     Stack stack = nodes(more, files);
     Context context = stack.context();
-    return ResyncRate.of((Layer.Drbd) stack.layer("r0"), context);
+    return ResyncRate.of((Drbd) stack.layer("r0"), context);
   }
 
   /** A line of 10 Mbit/s carries 1,220 KiB per second. */

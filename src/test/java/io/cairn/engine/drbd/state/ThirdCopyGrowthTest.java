@@ -17,6 +17,8 @@ import io.cairn.engine.step.LayerCondition;
 import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.LogicalVolume;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -60,7 +62,7 @@ class ThirdCopyGrowthTest {
 
     @Override
     public boolean owns(Layer layer) {
-      return layer instanceof Layer.VolumeGroup || layer instanceof Layer.LogicalVolume;
+      return layer instanceof VolumeGroup || layer instanceof LogicalVolume;
     }
 
     @Override

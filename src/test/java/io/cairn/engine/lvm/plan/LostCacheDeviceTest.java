@@ -9,7 +9,7 @@ import io.cairn.engine.lvm.LvmEngine;
 import io.cairn.engine.lvm.Nodes;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.step.Step;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -82,7 +82,7 @@ class LostCacheDeviceTest {
   }
 
   private static LvmEngine.Loss loss(Stack stack) {
-    return ENGINE.loss((Layer.VolumeGroup) stack.layer("VG1"), N1, stack.context());
+    return ENGINE.loss((VolumeGroup) stack.layer("VG1"), N1, stack.context());
   }
 
   private static List<Step> plan(Stack stack) {

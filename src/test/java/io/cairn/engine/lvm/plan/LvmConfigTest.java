@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.engine.Stack;
 import io.cairn.engine.lvm.Nodes;
 import io.cairn.engine.step.ManagedFile;
-import io.cairn.graph.Layer;
+import io.cairn.graph.ThinPool;
 import io.cairn.graph.name.NodeName;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ class LvmConfigTest {
 
   @Test
   void lvmTakesTheProfileOfAPool() throws Exception {
-    ManagedFile file = LvmConfig.profile((Layer.ThinPool) deep().layer("pool"));
+    ManagedFile file = LvmConfig.profile((ThinPool) deep().layer("pool"));
     assertThat(check(file, file.text())).isZero();
   }
 
@@ -52,7 +52,7 @@ class LvmConfigTest {
     assertThat(check(file, "devices {\n  scan_lvs = \"perhaps\"\n}\n")).isNotZero();
     // exit status 0, and a warning
     assertThat(check(file, block(file) + "devices {\n  scan_lvs = 0\n}\n")).isNotZero();
-    ManagedFile profile = LvmConfig.profile((Layer.ThinPool) deep().layer("pool"));
+    ManagedFile profile = LvmConfig.profile((ThinPool) deep().layer("pool"));
     assertThat(check(profile, "devices {\n  scan_lvs = 1\n}\n")).isNotZero();
   }
 

@@ -7,7 +7,7 @@ import io.cairn.engine.Stack;
 import io.cairn.engine.lvm.Nodes;
 import io.cairn.engine.lvm.state.LvmPaths;
 import io.cairn.engine.step.ManagedFile;
-import io.cairn.graph.Layer;
+import io.cairn.graph.ThinPool;
 import io.cairn.graph.name.NodeName;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -117,7 +117,7 @@ class PoolUsageTimerTest {
   private Ran filled(String data, String metadata, String volume, String free) throws Exception {
     Files.writeString(
         folder.resolve("cairn-pool.profile"),
-        LvmConfig.profile((Layer.ThinPool) Stack.of(Nodes.APPLIED).layer("pool")).text());
+        LvmConfig.profile((ThinPool) Stack.of(Nodes.APPLIED).layer("pool")).text());
     return run(
         """
           VG|pool|8589934592|%s|8388608|%s|thin-pool|cairn:test||%s|monitored|cairn-pool

@@ -8,7 +8,7 @@ import io.cairn.engine.lvm.LvmEngine;
 import io.cairn.engine.lvm.Nodes;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.graph.Layer;
+import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Extents;
@@ -21,8 +21,7 @@ class ExtentAllocationTest {
       "VG1: { type: vg, over: [/dev/disk/by-id/virtio-hdd, /dev/disk/by-id/virtio-ssd], nodes: [n1] }\n";
 
   private static ExtentAllocation room(Stack stack, String group) {
-    VgLayers layers =
-        new VgLayers((Layer.VolumeGroup) stack.layer(group), stack.context().cluster());
+    VgLayers layers = new VgLayers((VolumeGroup) stack.layer(group), stack.context().cluster());
     return ExtentAllocation.of(layers, N1, stack.context(), facts(stack)).orElseThrow();
   }
 
@@ -111,8 +110,7 @@ class ExtentAllocationTest {
   @Test
   void doesNotGuessWithoutTheSizeOfADevice() {
     Stack stack = Nodes.blank("VG1: { type: vg, over: /dev/disk/by-id/virtio-other, nodes: [n1] }");
-    VgLayers layers =
-        new VgLayers((Layer.VolumeGroup) stack.layer("VG1"), stack.context().cluster());
+    VgLayers layers = new VgLayers((VolumeGroup) stack.layer("VG1"), stack.context().cluster());
     assertThat(ExtentAllocation.of(layers, N1, stack.context(), facts(stack))).isEmpty();
   }
 }

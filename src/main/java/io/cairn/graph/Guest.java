@@ -1,0 +1,25 @@
+package io.cairn.graph;
+
+import io.cairn.graph.name.NetworkName;
+import io.cairn.graph.net.Subnet;
+import java.util.List;
+import java.util.Optional;
+
+/** A container or VM, with its own network and address. */
+public sealed interface Guest extends TopLayer permits Lxc, VirtualMachine {
+  /** The network whose bridge it connects to. */
+  Optional<NetworkName> network();
+
+  /** Its address with prefix length in that network. */
+  Optional<Subnet> address();
+
+  /** All its NICs, that one first. */
+  default List<GuestNic> nics() {
+    return network().map(name -> new GuestNic(name, address(), true)).stream().toList();
+  }
+
+  @Override
+  default Optional<String> label() {
+    return address().map(Subnet::shortText);
+  }
+}

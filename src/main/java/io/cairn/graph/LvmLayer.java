@@ -1,0 +1,4 @@
+package io.cairn.graph;
+
+/** An LVM layer. */
+public sealed interface LvmLayer extends Layer permits VolumeGroup, InVolumeGroup {}
