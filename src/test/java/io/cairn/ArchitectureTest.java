@@ -33,12 +33,8 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
   private static final String ROOT = "io.cairn.";
 
-  /** Every package of an engine, as one row of the table. */
+  /** Every engine, as one row of the table. {@code engine} itself has no row, and so no class. */
   private static final String ANY_ENGINE = "engine.*";
-
-  /** The subpackages of {@code engine} that are the contract, and no engine themselves. */
-  private static final Set<String> CONTRACT =
-      Set.of("fact", "step", "systemd", "readiness", "snapshot", "files");
 
   /** The packages that every other one may use. */
   private static final Set<String> BASE = Set.of("graph", "shell", "diagnostic");
@@ -50,21 +46,22 @@ class ArchitectureTest {
           entry("shell", Set.of()),
           entry("diagnostic", Set.of()),
           entry("cluster", Set.of()),
-          entry("engine", Set.of()),
-          entry(ANY_ENGINE, Set.of("engine")),
-          entry("drill", Set.of("engine")),
-          entry("load", Set.of("engine")),
+          entry("contract", Set.of()),
+          entry(ANY_ENGINE, Set.of("contract")),
+          entry("drill", Set.of("contract")),
+          entry("load", Set.of("contract")),
           entry("host", Set.of()),
-          entry("survey", Set.of("engine", "host")),
-          entry("plan", Set.of("engine")),
-          entry("run", Set.of("plan", "engine", "host")),
-          entry("operate", Set.of("drill", "plan", "run", "survey", "engine", ANY_ENGINE, "host")),
-          entry("view", Set.of("drill", "load", "plan", "engine")),
+          entry("survey", Set.of("contract", "host")),
+          entry("plan", Set.of("contract")),
+          entry("run", Set.of("plan", "contract", "host")),
+          entry(
+              "operate", Set.of("drill", "plan", "run", "survey", "contract", ANY_ENGINE, "host")),
+          entry("view", Set.of("drill", "load", "plan", "contract")),
           entry("provider", Set.of("host")),
-          entry("proposal", Set.of("engine", ANY_ENGINE)),
-          entry("handover", Set.of("proposal", "engine", ANY_ENGINE)),
-          entry("protect", Set.of("proposal", "engine", ANY_ENGINE)),
-          entry("web", Set.of("app", "view", "plan", "engine")),
+          entry("proposal", Set.of("contract", ANY_ENGINE)),
+          entry("handover", Set.of("proposal", "contract", ANY_ENGINE)),
+          entry("protect", Set.of("proposal", "contract", ANY_ENGINE)),
+          entry("web", Set.of("app", "view", "plan", "contract")),
           entry(
               "cli",
               Set.of(
@@ -76,7 +73,7 @@ class ArchitectureTest {
                   "view",
                   "run",
                   "plan",
-                  "engine",
+                  "contract",
                   "provider",
                   "proposal")),
           entry(
@@ -90,7 +87,7 @@ class ArchitectureTest {
                   "plan",
                   "survey",
                   "cluster",
-                  "engine",
+                  "contract",
                   ANY_ENGINE,
                   "host",
                   "provider",
@@ -115,6 +112,7 @@ class ArchitectureTest {
   private static final String[] PURE = {
     "io.cairn.graph..",
     "io.cairn.cluster..",
+    "io.cairn.contract..",
     "io.cairn.engine..",
     "io.cairn.shell..",
     "io.cairn.diagnostic..",
@@ -322,8 +320,7 @@ class ArchitectureTest {
   /** The top-level package of a class, or its engine, as in {@code engine.lvm}. */
   private static String concern(JavaClass type) {
     String[] names = type.getPackageName().substring(ROOT.length()).split("\\.", -1);
-    boolean isEngine =
-        names[0].equals("engine") && names.length > 1 && !CONTRACT.contains(names[1]);
+    boolean isEngine = names[0].equals("engine") && names.length > 1;
     return isEngine ? "engine." + names[1] : names[0];
   }
 }

@@ -2,8 +2,8 @@ package io.cairn.app;
 
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
+import io.cairn.contract.Engines;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Engines;
 import io.cairn.proposal.AdoptionProposal;
 import io.cairn.proposal.audit.Audit;
 import io.cairn.proposal.foreign.ForeignCluster;

@@ -2,7 +2,7 @@ package io.cairn.app;
 
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.Session;
-import io.cairn.engine.StoredBackup;
+import io.cairn.contract.StoredBackup;
 import io.cairn.engine.backup.BackupOperations;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;

@@ -9,7 +9,7 @@ import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.edit.SizeEdit;
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;

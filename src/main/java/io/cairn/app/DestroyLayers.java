@@ -7,7 +7,7 @@ import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.cluster.ParseResult;
 import io.cairn.cluster.grammar.LongForm;
-import io.cairn.engine.UndeclaredLayer;
+import io.cairn.contract.UndeclaredLayer;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;

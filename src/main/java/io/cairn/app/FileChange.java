@@ -7,7 +7,7 @@ import io.cairn.app.session.InteractiveApprover;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.cluster.ClusterFile;
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.operate.Apply;
 import io.cairn.plan.Planner;
 import io.cairn.view.plan.PlanJson;

@@ -5,7 +5,7 @@ import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.app.session.WebhookUrl;
-import io.cairn.engine.ClusterEvent;
+import io.cairn.contract.ClusterEvent;
 import io.cairn.engine.notify.NotifyOperations;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Notify;

@@ -5,7 +5,7 @@ import io.cairn.app.port.UserException;
 import io.cairn.app.session.Approval;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.engine.address.AddressMove;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;

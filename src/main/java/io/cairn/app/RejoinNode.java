@@ -4,7 +4,7 @@ import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.engine.drbd.plan.SplitBrain;
 import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.graph.Drbd;

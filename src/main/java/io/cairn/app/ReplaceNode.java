@@ -7,7 +7,7 @@ import io.cairn.app.session.ApplyOutcomes;
 import io.cairn.app.session.InteractiveApprover;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.operate.Apply;

@@ -5,7 +5,7 @@ import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;

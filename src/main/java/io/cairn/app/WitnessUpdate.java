@@ -1,7 +1,7 @@
 package io.cairn.app;
 
 import io.cairn.app.session.Session;
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.engine.pacemaker.WitnessBlock;
 import io.cairn.plan.Plan;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.cairn.drill;
 
-import io.cairn.engine.step.Step;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;

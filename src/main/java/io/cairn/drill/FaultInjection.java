@@ -1,11 +1,11 @@
 package io.cairn.drill;
 
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.systemd.MemberUnits;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.systemd.MemberUnits;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Application;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.FileSystem;

@@ -1,8 +1,8 @@
 package io.cairn.drill;
 
-import io.cairn.engine.DiskState;
-import io.cairn.engine.DrbdDeviceState;
-import io.cairn.engine.DrbdRole;
+import io.cairn.contract.DiskState;
+import io.cairn.contract.DrbdDeviceState;
+import io.cairn.contract.DrbdRole;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.cairn.drill;
 
-import io.cairn.engine.readiness.ReadinessProbe;
+import io.cairn.contract.readiness.ReadinessProbe;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.ComposeApp;
 import io.cairn.graph.Export;

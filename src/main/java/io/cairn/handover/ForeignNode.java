@@ -1,11 +1,11 @@
 package io.cairn.handover;
 
-import io.cairn.engine.ConnectionState;
-import io.cairn.engine.Context;
+import io.cairn.contract.ConnectionState;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.DrbdFacts;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;

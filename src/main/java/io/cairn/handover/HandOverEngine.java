@@ -1,15 +1,15 @@
 package io.cairn.handover;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.HandOver;
+import io.cairn.contract.Health;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.HandOver;
-import io.cairn.engine.Health;
-import io.cairn.engine.NodeState;
 import io.cairn.engine.drbd.state.DeclaredResources;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;

@@ -1,18 +1,18 @@
 package io.cairn.handover;
 
+import io.cairn.contract.ConnectionState;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.step.Subject;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.ConnectionState;
-import io.cairn.engine.Context;
 import io.cairn.engine.drbd.command.ExternalMetadata;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.ReplicationLink;
 import io.cairn.engine.export.DeclaredNfs;
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.step.Subject;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Vip;
 import io.cairn.graph.name.DevicePath;

@@ -1,10 +1,10 @@
 package io.cairn.handover;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.systemd.Units;
 import io.cairn.engine.filesystem.AdoptedFileSystem;
 import io.cairn.engine.lvm.plan.LvmTags;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;

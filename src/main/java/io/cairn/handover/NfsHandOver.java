@@ -1,15 +1,15 @@
 package io.cairn.handover;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.HandOverCondition;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.step.StepRole;
 import io.cairn.engine.export.DeclaredNfs;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.HandOverCondition;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.step.StepRole;
 import io.cairn.graph.name.NodeName;
 import io.cairn.proposal.foreign.CibPrimitive;
 import io.cairn.shell.Script;

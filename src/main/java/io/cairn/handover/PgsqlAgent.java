@@ -1,6 +1,6 @@
 package io.cairn.handover;
 
-import io.cairn.engine.step.Guard;
+import io.cairn.contract.step.Guard;
 import io.cairn.proposal.foreign.CibPrimitive;
 import io.cairn.shell.Script;
 import java.util.Optional;

@@ -1,17 +1,17 @@
 package io.cairn.handover;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.FencePeer;
+import io.cairn.contract.Context;
+import io.cairn.contract.FencePeer;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.HandOverCondition;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.filesystem.AdoptedFileSystem;
 import io.cairn.engine.lvm.plan.LvmTags;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.HandOverCondition;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;

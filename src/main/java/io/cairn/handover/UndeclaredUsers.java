@@ -1,8 +1,8 @@
 package io.cairn.handover;
 
+import io.cairn.contract.Context;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
 import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.FileSystem;

@@ -1,6 +1,6 @@
 package io.cairn.host;
 
-import io.cairn.engine.step.Locks;
+import io.cairn.contract.step.Locks;
 import io.cairn.shell.Script;
 
 /** The lock that a connection takes on its node. */

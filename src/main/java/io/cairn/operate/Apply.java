@@ -1,7 +1,7 @@
 package io.cairn.operate;
 
+import io.cairn.contract.Context;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
 import io.cairn.plan.Plan;
 import io.cairn.plan.Planner;
 import io.cairn.plan.Selection;

@@ -1,13 +1,13 @@
 package io.cairn.operate;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.Engines;
+import io.cairn.contract.NewerScripts;
+import io.cairn.contract.fact.Observed;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.Engines;
-import io.cairn.engine.NewerScripts;
-import io.cairn.engine.fact.Observed;
-import io.cairn.engine.fact.Probe;
 import io.cairn.engine.pacemaker.MaintenanceMode;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.LayerName;

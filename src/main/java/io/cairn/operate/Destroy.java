@@ -1,14 +1,14 @@
 package io.cairn.operate;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.OmittedLayers;
+import io.cairn.contract.Context;
+import io.cairn.contract.OmittedLayers;
+import io.cairn.contract.fact.InstalledUnit;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.systemd.Units;
 import io.cairn.engine.drbd.plan.TargetRemoval;
-import io.cairn.engine.fact.InstalledUnit;
 import io.cairn.engine.machine.DiskListRules;
 import io.cairn.engine.pacemaker.CibRemoval;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.ExistingLayer;

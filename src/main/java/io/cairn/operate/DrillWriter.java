@@ -1,8 +1,8 @@
 package io.cairn.operate;
 
+import io.cairn.contract.Context;
 import io.cairn.drill.AcknowledgedWrites;
 import io.cairn.drill.DrillResult;
-import io.cairn.engine.Context;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Host;

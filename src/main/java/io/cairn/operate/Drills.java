@@ -1,10 +1,10 @@
 package io.cairn.operate;
 
+import io.cairn.contract.Context;
 import io.cairn.drill.AcknowledgedWrites;
 import io.cairn.drill.Drill;
 import io.cairn.drill.DrillResult;
 import io.cairn.drill.TakeoverPhases;
-import io.cairn.engine.Context;
 import io.cairn.engine.pacemaker.MaintenanceMode;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;

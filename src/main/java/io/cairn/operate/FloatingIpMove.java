@@ -1,7 +1,7 @@
 package io.cairn.operate;
 
+import io.cairn.contract.step.Step;
 import io.cairn.engine.address.AddressMove;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
 import io.cairn.run.Runner;

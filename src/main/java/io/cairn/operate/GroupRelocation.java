@@ -1,7 +1,7 @@
 package io.cairn.operate;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.LayerState;
+import io.cairn.contract.Context;
+import io.cairn.contract.LayerState;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Layer;

@@ -1,11 +1,11 @@
 package io.cairn.operate;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.OmittedLayers;
-import io.cairn.engine.StoredBackup;
+import io.cairn.contract.Context;
+import io.cairn.contract.OmittedLayers;
+import io.cairn.contract.StoredBackup;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.backup.BackupOperations;
 import io.cairn.engine.machine.DiskListRules;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Export;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;

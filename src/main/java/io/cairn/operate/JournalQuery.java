@@ -4,11 +4,11 @@ import static io.cairn.shell.Jackson.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.engine.LogEntry;
+import io.cairn.contract.LogEntry;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.systemd.MemberUnits;
+import io.cairn.contract.systemd.Units;
 import io.cairn.engine.drbd.state.DrbdPaths;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.systemd.MemberUnits;
-import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;

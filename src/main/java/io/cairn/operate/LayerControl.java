@@ -1,14 +1,14 @@
 package io.cairn.operate;
 
+import io.cairn.contract.Activatable;
+import io.cairn.contract.AdminStates;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.AdminState;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Activatable;
-import io.cairn.engine.AdminStates;
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.AdminState;
 import io.cairn.engine.pacemaker.MaintenanceMode;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;

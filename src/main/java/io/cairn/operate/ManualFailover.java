@@ -1,6 +1,6 @@
 package io.cairn.operate;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.LastContact;
 import io.cairn.engine.drbd.state.ReplicaHistory;

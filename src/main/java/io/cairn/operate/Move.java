@@ -1,13 +1,13 @@
 package io.cairn.operate;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
 import io.cairn.engine.pacemaker.ManualTakeover;
 import io.cairn.engine.pacemaker.PacemakerOperations;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;

@@ -1,13 +1,13 @@
 package io.cairn.operate;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerEngine;
-import io.cairn.engine.LayerState;
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerEngine;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.step.Subject;
 import io.cairn.engine.drbd.DrbdEngine;
 import io.cairn.engine.lvm.LvmEngine;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.step.Subject;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.ExistingLayer;

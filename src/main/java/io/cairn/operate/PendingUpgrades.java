@@ -1,6 +1,6 @@
 package io.cairn.operate;
 
-import io.cairn.engine.step.AptCommands;
+import io.cairn.contract.step.AptCommands;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 import java.util.Collection;

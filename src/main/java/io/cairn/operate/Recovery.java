@@ -1,9 +1,9 @@
 package io.cairn.operate;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.drbd.DrbdEngine;
 import io.cairn.engine.drbd.plan.SplitBrain;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;

@@ -1,8 +1,8 @@
 package io.cairn.operate;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Context;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;

@@ -1,11 +1,11 @@
 package io.cairn.operate;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.drbd.DrbdEngine;
 import io.cairn.engine.pacemaker.ManualTakeover;
 import io.cairn.engine.pacemaker.WitnessBlock;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;

@@ -1,5 +1,6 @@
 package io.cairn.operate;
 
+import io.cairn.contract.Context;
 import io.cairn.drill.DrillResult;
 import io.cairn.drill.Sample;
 import io.cairn.drill.Samples;
@@ -7,7 +8,6 @@ import io.cairn.drill.Sequence;
 import io.cairn.drill.SequenceEvent;
 import io.cairn.drill.SequenceResult;
 import io.cairn.drill.ServiceClient;
-import io.cairn.engine.Context;
 import io.cairn.engine.pacemaker.MaintenanceMode;
 import io.cairn.engine.pacemaker.WitnessBlock;
 import io.cairn.graph.Drbd;

@@ -1,12 +1,12 @@
 package io.cairn.operate;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.systemd.Units;
 import io.cairn.engine.pacemaker.PacemakerOperations;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;

@@ -1,9 +1,9 @@
 package io.cairn.operate;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.OmittedLayers;
-import io.cairn.engine.OmittedUser;
-import io.cairn.engine.Workload;
+import io.cairn.contract.Context;
+import io.cairn.contract.OmittedLayers;
+import io.cairn.contract.OmittedUser;
+import io.cairn.contract.Workload;
 import io.cairn.engine.lvm.VolumeSnapshots;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;

@@ -1,8 +1,11 @@
 package io.cairn.operate;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.OmittedLayers;
-import io.cairn.engine.fact.InstalledUnit;
+import io.cairn.contract.Context;
+import io.cairn.contract.OmittedLayers;
+import io.cairn.contract.fact.InstalledUnit;
+import io.cairn.contract.snapshot.Snapshot;
+import io.cairn.contract.snapshot.SnapshotName;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.filesystem.CloneIdentity;
 import io.cairn.engine.lvm.ThinClone;
 import io.cairn.engine.lvm.VolumeSnapshots;
@@ -10,9 +13,6 @@ import io.cairn.engine.lvm.VolumeSnapshots.Obstacle;
 import io.cairn.engine.lvm.sizing.SnapshotCowSize;
 import io.cairn.engine.lxc.ContainerClone;
 import io.cairn.engine.lxc.SubvolumeSnapshots;
-import io.cairn.engine.snapshot.Snapshot;
-import io.cairn.engine.snapshot.SnapshotName;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;

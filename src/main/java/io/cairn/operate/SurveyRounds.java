@@ -1,7 +1,7 @@
 package io.cairn.operate;
 
-import io.cairn.engine.fact.Observed;
-import io.cairn.engine.fact.Observed.NodeSurvey;
+import io.cairn.contract.fact.Observed;
+import io.cairn.contract.fact.Observed.NodeSurvey;
 import io.cairn.graph.name.NodeName;
 import io.cairn.survey.Surveyor;
 import java.time.Duration;

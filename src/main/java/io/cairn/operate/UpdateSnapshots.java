@@ -1,9 +1,9 @@
 package io.cairn.operate;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.snapshot.SnapshotName;
 import io.cairn.engine.compose.UpdateSnapshot;
 import io.cairn.engine.lvm.sizing.SnapshotCowSize;
-import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.graph.Layer;
 import io.cairn.graph.ThinVolume;
 

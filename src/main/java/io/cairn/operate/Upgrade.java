@@ -1,13 +1,13 @@
 package io.cairn.operate;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.NodeLifecycle;
+import io.cairn.contract.Context;
+import io.cairn.contract.NodeLifecycle;
+import io.cairn.contract.step.AptCommands;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.node.NodeNeeds;
-import io.cairn.engine.step.AptCommands;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
 import io.cairn.shell.Reply;

@@ -1,12 +1,12 @@
 package io.cairn.operate;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.FencePeer;
-import io.cairn.engine.OmittedLayers;
+import io.cairn.contract.Context;
+import io.cairn.contract.FencePeer;
+import io.cairn.contract.OmittedLayers;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.engine.drbd.command.NodeScript;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.ReplicationLink;
-import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.firewall.FirewallEngine;
 import io.cairn.engine.machine.LiveMigration;
 import io.cairn.engine.machine.MigrationObstacles;

@@ -1,13 +1,13 @@
 package io.cairn.operate;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.OmittedLayers;
+import io.cairn.contract.Context;
+import io.cairn.contract.OmittedLayers;
+import io.cairn.contract.snapshot.Snapshot;
+import io.cairn.contract.snapshot.SnapshotName;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.drbd.DrbdEngine;
 import io.cairn.engine.lvm.VolumeSnapshots;
 import io.cairn.engine.lvm.sizing.SnapshotCowSize;
-import io.cairn.engine.snapshot.Snapshot;
-import io.cairn.engine.snapshot.SnapshotName;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;

@@ -1,17 +1,17 @@
 package io.cairn.operate;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.Quiescable;
-import io.cairn.engine.QuiesceHooks;
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.Quiescable;
+import io.cairn.contract.QuiesceHooks;
+import io.cairn.contract.snapshot.QuiesceGroup;
+import io.cairn.contract.snapshot.SnapshotName;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.drbd.DrbdEngine;
 import io.cairn.engine.lvm.VolumeSnapshots;
 import io.cairn.engine.lvm.check.SnapshotAutoextend;
 import io.cairn.engine.lvm.sizing.SnapshotCowSize;
-import io.cairn.engine.snapshot.QuiesceGroup;
-import io.cairn.engine.snapshot.SnapshotName;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.FileSystem;

@@ -1,6 +1,6 @@
 package io.cairn.plan;
 
-import io.cairn.engine.step.Step;
+import io.cairn.contract.step.Step;
 import java.util.List;
 
 /**

@@ -1,15 +1,15 @@
 package io.cairn.plan;
 
+import io.cairn.contract.AdminStates;
+import io.cairn.contract.Context;
+import io.cairn.contract.Engine;
+import io.cairn.contract.HandOver;
+import io.cairn.contract.OmittedLayers;
+import io.cairn.contract.OmittedUser;
+import io.cairn.contract.UnansweredProbes;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Finding.Severity;
-import io.cairn.engine.AdminStates;
-import io.cairn.engine.Context;
-import io.cairn.engine.Engine;
-import io.cairn.engine.HandOver;
-import io.cairn.engine.OmittedLayers;
-import io.cairn.engine.OmittedUser;
-import io.cairn.engine.UnansweredProbes;
-import io.cairn.engine.step.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.cairn.plan;
 
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.step.Subject;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.step.Subject;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;

@@ -1,11 +1,11 @@
 package io.cairn.plan;
 
+import io.cairn.contract.Activatable;
+import io.cairn.contract.Context;
+import io.cairn.contract.Engine;
+import io.cairn.contract.UnansweredProbes;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Takeover;
-import io.cairn.engine.Activatable;
-import io.cairn.engine.Context;
-import io.cairn.engine.Engine;
-import io.cairn.engine.UnansweredProbes;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;

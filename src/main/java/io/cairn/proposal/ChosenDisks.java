@@ -1,6 +1,6 @@
 package io.cairn.proposal;
 
-import io.cairn.engine.fact.BlockDevices.Medium;
+import io.cairn.contract.fact.BlockDevices.Medium;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
 import java.util.Comparator;

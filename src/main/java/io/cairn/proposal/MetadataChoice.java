@@ -1,9 +1,9 @@
 package io.cairn.proposal;
 
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.fact.BlockDevices.Device;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.engine.drbd.state.Metadata;
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.fact.BlockDevices.Device;
-import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.unit.Extents;
 import io.cairn.graph.unit.Size;
 import java.util.Optional;

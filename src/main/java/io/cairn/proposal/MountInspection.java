@@ -1,15 +1,15 @@
 package io.cairn.proposal;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.Engine;
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.Context;
+import io.cairn.contract.Engine;
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.service.DataPath;
 import io.cairn.engine.service.DataSurvey;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;

@@ -1,7 +1,7 @@
 package io.cairn.proposal;
 
+import io.cairn.contract.fact.BlockDevices;
 import io.cairn.engine.drbd.state.Metadata;
-import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.Vg;
 import io.cairn.graph.name.LayerName;

@@ -1,6 +1,6 @@
 package io.cairn.proposal;
 
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.engine.network.NicAddress;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;

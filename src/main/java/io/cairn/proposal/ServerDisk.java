@@ -1,10 +1,10 @@
 package io.cairn.proposal;
 
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.fact.BlockDevices.Access;
-import io.cairn.engine.fact.BlockDevices.Device;
-import io.cairn.engine.fact.BlockDevices.Medium;
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.fact.BlockDevices.Access;
+import io.cairn.contract.fact.BlockDevices.Device;
+import io.cairn.contract.fact.BlockDevices.Medium;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.graph.unit.Size;
 import java.util.Comparator;
 import java.util.List;

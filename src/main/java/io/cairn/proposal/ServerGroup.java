@@ -1,12 +1,12 @@
 package io.cairn.proposal;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.Engine;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.Context;
+import io.cairn.contract.Engine;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.lvm.LvmEngine;
 import io.cairn.engine.lvm.state.LvmFacts;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;

@@ -1,6 +1,6 @@
 package io.cairn.proposal;
 
-import io.cairn.engine.fact.BlockDevices;
+import io.cairn.contract.fact.BlockDevices;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;

@@ -1,7 +1,7 @@
 package io.cairn.proposal;
 
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.fact.Mounts;
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.fact.Mounts;
 import io.cairn.engine.network.NicAddress;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;

@@ -1,7 +1,7 @@
 package io.cairn.protect;
 
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.engine.drbd.command.ExternalMetadata;
-import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.graph.Below;

@@ -1,14 +1,14 @@
 package io.cairn.protect;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.snapshot.SnapshotTags;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Guard;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.snapshot.SnapshotTags;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Guard;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.FileSystem;

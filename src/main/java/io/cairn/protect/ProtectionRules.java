@@ -1,16 +1,16 @@
 package io.cairn.protect;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.LayerCondition;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.step.Subject;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
 import io.cairn.engine.drbd.plan.ResourceView;
-import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.lvm.state.Lv;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.LayerCondition;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.step.Subject;
 import io.cairn.graph.Below;
 import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.unit.Size;

@@ -1,10 +1,10 @@
 package io.cairn.protect;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.DrbdFacts;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.proposal.MountInspection;

@@ -1,12 +1,12 @@
 package io.cairn.protect;
 
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.step.Subject;
 import io.cairn.engine.service.InstalledService;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.step.Subject;
 import io.cairn.graph.Service;
 import io.cairn.shell.Shell;
 import java.util.List;

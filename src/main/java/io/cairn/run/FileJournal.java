@@ -4,7 +4,7 @@ import static io.cairn.shell.Jackson.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.cairn.engine.step.Action;
+import io.cairn.contract.step.Action;
 import io.cairn.shell.Reply;
 import java.io.IOException;
 import java.io.UncheckedIOException;

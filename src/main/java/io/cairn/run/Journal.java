@@ -1,6 +1,6 @@
 package io.cairn.run;
 
-import io.cairn.engine.step.Step;
+import io.cairn.contract.step.Step;
 
 /** The record of every command with its result; secrets never reach it. */
 @FunctionalInterface

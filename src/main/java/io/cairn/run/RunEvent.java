@@ -1,6 +1,6 @@
 package io.cairn.run;
 
-import io.cairn.engine.step.Step;
+import io.cairn.contract.step.Step;
 import java.time.Duration;
 
 /** An event during the run of a plan. */

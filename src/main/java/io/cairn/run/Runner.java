@@ -1,8 +1,8 @@
 package io.cairn.run;
 
-import io.cairn.engine.step.Action;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.step.Action;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Host;
 import io.cairn.host.ScriptOutcome;

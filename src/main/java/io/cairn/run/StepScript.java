@@ -1,8 +1,8 @@
 package io.cairn.run;
 
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.Step;
 import io.cairn.shell.Reply;
 import java.util.List;
 import java.util.regex.Matcher;

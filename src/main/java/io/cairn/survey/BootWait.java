@@ -1,7 +1,7 @@
 package io.cairn.survey;
 
-import io.cairn.engine.Engines;
-import io.cairn.engine.NodeLifecycle;
+import io.cairn.contract.Engines;
+import io.cairn.contract.NodeLifecycle;
 import io.cairn.shell.Script;
 import java.nio.file.Path;
 import java.time.Duration;

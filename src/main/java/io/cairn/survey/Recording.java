@@ -1,7 +1,7 @@
 package io.cairn.survey;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Observed.NodeSurvey;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Observed.NodeSurvey;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;
 import java.util.ArrayList;

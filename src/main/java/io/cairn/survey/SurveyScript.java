@@ -1,7 +1,7 @@
 package io.cairn.survey;
 
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.systemd.UnitStates;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.systemd.UnitStates;
 import io.cairn.shell.Reply;
 import io.cairn.shell.Shell;
 import java.nio.file.Path;

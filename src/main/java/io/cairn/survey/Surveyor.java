@@ -1,14 +1,14 @@
 package io.cairn.survey;
 
+import io.cairn.contract.Engine;
+import io.cairn.contract.Engines;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Observed;
+import io.cairn.contract.fact.Observed.NodeSurvey;
+import io.cairn.contract.fact.PreviousNames;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.fact.SystemFacts;
 import io.cairn.diagnostic.AccessFailure;
-import io.cairn.engine.Engine;
-import io.cairn.engine.Engines;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Observed;
-import io.cairn.engine.fact.Observed.NodeSurvey;
-import io.cairn.engine.fact.PreviousNames;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.fact.SystemFacts;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Host;

@@ -1,6 +1,6 @@
 package io.cairn.view;
 
-import io.cairn.engine.StoredBackup;
+import io.cairn.contract.StoredBackup;
 import io.cairn.view.format.Json;
 import java.util.List;
 

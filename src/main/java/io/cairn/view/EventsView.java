@@ -2,7 +2,7 @@ package io.cairn.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.cairn.engine.ClusterEvent;
+import io.cairn.contract.ClusterEvent;
 import io.cairn.graph.name.NodeName;
 import io.cairn.view.format.Json;
 import io.cairn.view.terminal.Color;

@@ -1,7 +1,7 @@
 package io.cairn.view;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Observed;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Observed;
 import io.cairn.graph.name.NodeName;
 import io.cairn.view.terminal.Color;
 import io.cairn.view.terminal.Prose;

@@ -1,6 +1,6 @@
 package io.cairn.view;
 
-import io.cairn.engine.LogEntry;
+import io.cairn.contract.LogEntry;
 import io.cairn.view.format.Json;
 import io.cairn.view.terminal.Color;
 import io.cairn.view.terminal.Screen;

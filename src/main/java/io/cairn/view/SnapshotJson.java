@@ -2,7 +2,7 @@ package io.cairn.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.cairn.engine.snapshot.Snapshot;
+import io.cairn.contract.snapshot.Snapshot;
 import io.cairn.view.format.Json;
 import java.util.List;
 

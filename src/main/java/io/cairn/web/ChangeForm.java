@@ -2,7 +2,7 @@ package io.cairn.web;
 
 import io.cairn.app.change.ChangeRequest;
 import io.cairn.app.port.UserException;
-import io.cairn.engine.snapshot.SnapshotName;
+import io.cairn.contract.snapshot.SnapshotName;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package io.cairn.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cairn.engine.Stack;
+import io.cairn.contract.Stack;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.LayerName;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.app.file.ClusterSource;
 import io.cairn.app.session.AppContext;
 import io.cairn.app.session.Invocation;
-import io.cairn.engine.Engines;
+import io.cairn.contract.Engines;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Service;
 import io.cairn.graph.name.LayerName;

@@ -3,11 +3,11 @@ package io.cairn.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cluster.grammar.LocalFiles;
+import io.cairn.contract.Stack;
+import io.cairn.contract.snapshot.SnapshotName;
 import io.cairn.drill.Drill;
 import io.cairn.drill.Failure;
-import io.cairn.engine.Stack;
 import io.cairn.engine.lxc.SubvolumeSnapshots;
-import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.operate.LayerControl;

@@ -3,7 +3,7 @@ package io.cairn.cli;
 import io.cairn.app.session.AppContext;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
-import io.cairn.engine.Engines;
+import io.cairn.contract.Engines;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.node.Node;
 import io.cairn.host.Host;

@@ -3,10 +3,10 @@ package io.cairn.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cluster.ClusterFile;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.LayerName;
 import io.cairn.operate.Destroy;
 import io.cairn.plan.Planner;

@@ -2,11 +2,11 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.Observed;
+import io.cairn.contract.fact.Observed.NodeSurvey;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.AccessFailure;
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.Observed;
-import io.cairn.engine.fact.Observed.NodeSurvey;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.operate.ClusterConnection;

@@ -2,8 +2,8 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Step;
 import io.cairn.handover.ReleasePlanner;
 import io.cairn.plan.Plan;
 import io.cairn.plan.Planner;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
 import io.cairn.app.session.AppContext;
-import io.cairn.engine.Engines;
+import io.cairn.contract.Engines;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -2,8 +2,8 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Context;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
 import io.cairn.plan.Planner;
 import io.cairn.view.status.Status;
 import io.cairn.view.status.Verdict;

@@ -3,7 +3,7 @@ package io.cairn.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
-import io.cairn.engine.LoopbackServer;
+import io.cairn.contract.LoopbackServer;
 import io.cairn.view.status.Metrics;
 import java.io.IOException;
 import java.nio.file.Files;

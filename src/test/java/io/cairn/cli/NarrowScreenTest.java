@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.Golden;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.graph.Cluster;
 import io.cairn.plan.Selection;
 import io.cairn.view.diagram.DiagramText;

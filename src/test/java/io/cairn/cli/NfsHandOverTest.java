@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.plan.Planner;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.Stack;
+import io.cairn.contract.Context;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.network.NetworkEngine;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.app.session.AllEngines;
 import io.cairn.app.session.AppContext;
 import io.cairn.cli.terminal.ExitCode;
-import io.cairn.engine.Engines;
+import io.cairn.contract.Engines;
 import io.cairn.survey.AnsweringHost;
 import io.cairn.survey.RecordingBase;
 import java.io.IOException;

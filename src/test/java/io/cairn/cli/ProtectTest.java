@@ -2,10 +2,10 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
 import io.cairn.engine.drbd.command.DrbdCommands;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;

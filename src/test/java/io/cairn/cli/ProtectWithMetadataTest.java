@@ -3,8 +3,8 @@ package io.cairn.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
+import io.cairn.contract.Context;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
 import io.cairn.plan.Planner;
 import io.cairn.proposal.ProtectionProposal;
 import io.cairn.proposal.foreign.ForeignServer;

@@ -2,12 +2,12 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.snapshot.SnapshotName;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
 import io.cairn.engine.lvm.sizing.SnapshotCowSize;
-import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.operate.Refusal;

@@ -2,10 +2,10 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.snapshot.SnapshotName;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
 import io.cairn.engine.lvm.state.LvmFacts;
-import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.operate.Snapshots;

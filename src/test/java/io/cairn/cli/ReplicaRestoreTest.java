@@ -9,9 +9,9 @@ import static io.cairn.cli.SnapshotsTest.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
-import io.cairn.engine.Context;
-import io.cairn.engine.snapshot.SnapshotName;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Context;
+import io.cairn.contract.snapshot.SnapshotName;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;

@@ -2,9 +2,9 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Engines;
-import io.cairn.engine.fact.Observed.NodeSurvey;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.Engines;
+import io.cairn.contract.fact.Observed.NodeSurvey;
+import io.cairn.contract.fact.Probe;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Host;
 import io.cairn.host.NodeLock;

@@ -2,9 +2,9 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.Step;
 import io.cairn.plan.Planner;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -83,7 +83,7 @@ class ShellCheckTest {
   @Test
   void otherEngineScriptsDeclareTheirInputs() throws IOException {
     for (Path file : shellResources()) {
-      if (file.startsWith(RESOURCES.resolve("io/cairn/engine"))
+      if (RESOURCES.relativize(file).toString().matches("io/cairn/(contract|engine)/.*")
           && Files.readString(file).contains("SC2154")) {
         assertThat(file.toString())
             .as("a script that silences SC2154 in place of '## Inputs: NAME...'")

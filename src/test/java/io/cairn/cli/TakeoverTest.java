@@ -2,11 +2,11 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Context;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.diagnostic.Takeover;
-import io.cairn.engine.Context;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;

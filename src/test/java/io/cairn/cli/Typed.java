@@ -1,7 +1,7 @@
 package io.cairn.cli;
 
 import io.cairn.app.session.AppContext;
-import io.cairn.engine.Engines;
+import io.cairn.contract.Engines;
 import io.cairn.graph.node.Node;
 import io.cairn.host.Host;
 import io.cairn.host.NodeLock;

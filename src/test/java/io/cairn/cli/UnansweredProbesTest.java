@@ -2,14 +2,14 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.UnansweredProbes;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Observed;
+import io.cairn.contract.fact.Observed.NodeSurvey;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.UnansweredProbes;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Observed;
-import io.cairn.engine.fact.Observed.NodeSurvey;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Planner;
 import io.cairn.shell.Reply;

@@ -2,7 +2,7 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;

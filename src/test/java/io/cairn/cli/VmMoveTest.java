@@ -4,11 +4,11 @@ import static io.cairn.cli.AlteredCase.withLayer;
 import static io.cairn.cli.AlteredCase.withReply;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.FencePeer;
+import io.cairn.contract.Context;
+import io.cairn.contract.FencePeer;
+import io.cairn.contract.step.Subject;
 import io.cairn.engine.drbd.command.NodeScript;
 import io.cairn.engine.machine.LiveMigration;
-import io.cairn.engine.step.Subject;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.operate.Move;

@@ -2,7 +2,7 @@ package io.cairn.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Stack;
+import io.cairn.contract.Stack;
 import io.cairn.graph.Layer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
+import io.cairn.contract.step.Step;
 import io.cairn.drill.AcknowledgedWrites.Answer;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.LayerName;

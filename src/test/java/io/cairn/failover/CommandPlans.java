@@ -1,14 +1,14 @@
 package io.cairn.failover;
 
 import io.cairn.cli.PlanCasesTest;
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Observed;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.drbd.DrbdEngine;
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Observed;
 import io.cairn.engine.pacemaker.WitnessBlock;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.LayerName;

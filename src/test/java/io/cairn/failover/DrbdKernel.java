@@ -1,13 +1,13 @@
 package io.cairn.failover;
 
-import static io.cairn.engine.DiskState.CONSISTENT;
-import static io.cairn.engine.DiskState.DISKLESS;
-import static io.cairn.engine.DiskState.INCONSISTENT;
-import static io.cairn.engine.DiskState.OUTDATED;
-import static io.cairn.engine.DiskState.UNKNOWN;
-import static io.cairn.engine.DiskState.UP_TO_DATE;
+import static io.cairn.contract.DiskState.CONSISTENT;
+import static io.cairn.contract.DiskState.DISKLESS;
+import static io.cairn.contract.DiskState.INCONSISTENT;
+import static io.cairn.contract.DiskState.OUTDATED;
+import static io.cairn.contract.DiskState.UNKNOWN;
+import static io.cairn.contract.DiskState.UP_TO_DATE;
 
-import io.cairn.engine.DiskState;
+import io.cairn.contract.DiskState;
 import io.cairn.failover.DrbdState.Conn;
 import java.util.List;
 

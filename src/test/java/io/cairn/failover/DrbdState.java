@@ -1,6 +1,6 @@
 package io.cairn.failover;
 
-import io.cairn.engine.DiskState;
+import io.cairn.contract.DiskState;
 
 /** The state of a DRBD device, as in /proc/drbd. Disk states are ordered as in drbd.h. */
 record DrbdState(Conn conn, boolean primary, boolean peerPrimary, DiskState disk, DiskState pdsk) {

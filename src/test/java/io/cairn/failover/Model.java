@@ -1,6 +1,6 @@
 package io.cairn.failover;
 
-import io.cairn.engine.DiskState;
+import io.cairn.contract.DiskState;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.pacemaker.InstalledFiles;
 import io.cairn.graph.Cluster;

@@ -1,6 +1,6 @@
 package io.cairn.failover;
 
-import io.cairn.engine.DiskState;
+import io.cairn.contract.DiskState;
 
 /** One replica: its device in the kernel, its metadata on disk, and what only the search knows. */
 final class ModelReplica implements Cloneable {

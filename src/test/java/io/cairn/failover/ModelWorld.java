@@ -1,6 +1,6 @@
 package io.cairn.failover;
 
-import io.cairn.engine.DiskState;
+import io.cairn.contract.DiskState;
 import java.util.List;
 import java.util.Optional;
 

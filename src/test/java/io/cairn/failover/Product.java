@@ -2,9 +2,9 @@ package io.cairn.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.Observed;
 import io.cairn.engine.drbd.command.NodeScript;
-import io.cairn.engine.fact.Observed;
 import io.cairn.engine.pacemaker.InstalledFiles;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;

@@ -1,9 +1,9 @@
 package io.cairn.failover;
 
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.engine.drbd.command.DrbdConfig;
 import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
-import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.cairn.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Stack;
+import io.cairn.contract.Stack;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import org.junit.jupiter.api.Test;

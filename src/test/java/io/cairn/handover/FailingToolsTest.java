@@ -2,7 +2,7 @@ package io.cairn.handover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.step.Guard;
+import io.cairn.contract.step.Guard;
 import io.cairn.graph.name.LayerName;
 import io.cairn.proposal.foreign.ForeignProbes;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import io.cairn.app.AdoptCluster;
 import io.cairn.app.session.AppContext;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
-import io.cairn.engine.fact.Observed;
+import io.cairn.contract.fact.Observed;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.node.Node;
 import io.cairn.host.Host;

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Proves(
     value = "the examples have their mounts and containers after a power cut of all nodes",
-    covers = "engine")
+    covers = "contract engine")
 @Tag("lab")
 @Tag("boot")
 class BootLabTest {

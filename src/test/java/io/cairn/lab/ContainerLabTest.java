@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** The recipe for MariaDB in a container, from {@code lab up} to a client's query and login. */
 @Proves(
     value = "the recipe for MariaDB in a container works, also after a move",
-    covers = "engine.lxc engine.files")
+    covers = "engine.lxc contract.files")
 @Tag("lab")
 @Tag("recipes")
 class ContainerLabTest {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 @Proves(
     value = "a three-node stack survives a full pool, and the replacement of disks and a server",
-    covers = "engine.raid engine.lvm engine.drbd engine.snapshot operate")
+    covers = "engine.raid engine.lvm engine.drbd contract.snapshot operate")
 @Tag("lab")
 @Tag("long")
 class DeepRepairLabTest {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  */
 @Proves(
     value = "containers survive a killed `apply`, moves, a manual failover and a split brain",
-    covers = "engine.drbd engine.lxc engine.snapshot operate run")
+    covers = "engine.drbd engine.lxc contract.snapshot operate run")
 @Tag("lab")
 @Tag("erp")
 @Order(1)

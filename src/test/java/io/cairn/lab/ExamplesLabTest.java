@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  * The examples beside erp.yaml on stock kernels, each a scenario of its own: built until a new
  * survey finds nothing to do, operated, taken away. All on Debian 13.
  */
-@Proves(value = "five examples are built and operated", covers = "engine")
+@Proves(value = "five examples are built and operated", covers = "contract engine")
 @Tag("lab")
 @Tag("examples")
 class ExamplesLabTest {

@@ -4,8 +4,8 @@ import static io.cairn.lab.LibvirtNode.ENGINE;
 import static io.cairn.lab.LibvirtNode.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.QuiesceHooks;
+import io.cairn.contract.Context;
+import io.cairn.contract.QuiesceHooks;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.lab.scenario.Proves;

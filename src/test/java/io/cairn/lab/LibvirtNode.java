@@ -2,13 +2,13 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.Stack;
-import io.cairn.engine.Unprivileged;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.Context;
+import io.cairn.contract.Stack;
+import io.cairn.contract.Unprivileged;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.machine.VmEngine;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.NodeName;
 import io.cairn.lab.Program.CommandResult;
 import io.cairn.shell.Reply;

@@ -25,7 +25,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  * message, an exit status other than 0, and nothing changed. Each test puts back what it did; the
  * last ones build the cluster and end it.
  */
-@Proves(value = "preflight checks refuse unfit nodes, and change nothing", covers = "engine survey")
+@Proves(
+    value = "preflight checks refuse unfit nodes, and change nothing",
+    covers = "contract engine survey")
 @Tag("lab")
 @Tag("preflight")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** The recipes for MariaDB and Compose, from {@code lab up} to a client's request. */
 @Proves(
     value = "the recipes for MariaDB and Compose work on either node",
-    covers = "engine.service engine.files")
+    covers = "engine.service contract.files")
 @Tag("lab")
 @Tag("recipes")
 class RecipesLabTest {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Proves(
     value = "a service's files are validated, applied and rolled back",
-    covers = "engine.service engine.files engine.address")
+    covers = "engine.service contract.files engine.address")
 @Tag("lab")
 @Tag("recipes")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

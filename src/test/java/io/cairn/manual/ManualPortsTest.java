@@ -3,9 +3,9 @@ package io.cairn.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.app.session.AllEngines;
-import io.cairn.engine.Context;
-import io.cairn.engine.Engine;
-import io.cairn.engine.Stack;
+import io.cairn.contract.Context;
+import io.cairn.contract.Engine;
+import io.cairn.contract.Stack;
 import io.cairn.engine.compose.ComposeEngine;
 import io.cairn.engine.service.ServiceEngine;
 import io.cairn.graph.FirewallPorts;

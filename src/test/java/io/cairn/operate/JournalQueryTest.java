@@ -3,7 +3,7 @@ package io.cairn.operate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cli.PlanCasesTest;
-import io.cairn.engine.LogEntry;
+import io.cairn.contract.LogEntry;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;

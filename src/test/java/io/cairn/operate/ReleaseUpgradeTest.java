@@ -2,8 +2,8 @@ package io.cairn.operate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.ScratchRoot;
-import io.cairn.engine.step.AptCommands;
+import io.cairn.contract.ScratchRoot;
+import io.cairn.contract.step.AptCommands;
 import io.cairn.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package io.cairn.operate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cli.PlanCasesTest;
+import io.cairn.contract.fact.Observed;
+import io.cairn.contract.fact.Observed.NodeSurvey;
 import io.cairn.diagnostic.AccessFailure;
-import io.cairn.engine.fact.Observed;
-import io.cairn.engine.fact.Observed.NodeSurvey;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,12 +4,12 @@ import static io.cairn.plan.OmissionTest.applied;
 import static io.cairn.plan.OmissionTest.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.OmittedUser;
+import io.cairn.contract.snapshot.SnapshotName;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.OmittedUser;
 import io.cairn.engine.lvm.sizing.SnapshotCowSize;
 import io.cairn.engine.pacemaker.PacemakerOperations;
-import io.cairn.engine.snapshot.SnapshotName;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Failover;

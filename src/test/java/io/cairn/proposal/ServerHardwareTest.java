@@ -2,9 +2,9 @@ package io.cairn.proposal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Stack;
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.Stack;
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.engine.network.NicAddress;
 import io.cairn.graph.name.NetworkName;
 import io.cairn.graph.name.NodeName;

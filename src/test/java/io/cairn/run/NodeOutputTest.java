@@ -2,16 +2,16 @@ package io.cairn.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Activity;
+import io.cairn.contract.FakePrograms;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.readiness.ReadyState;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.diagnostic.TestCode;
-import io.cairn.engine.Activity;
-import io.cairn.engine.FakePrograms;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.readiness.ReadyState;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Host;

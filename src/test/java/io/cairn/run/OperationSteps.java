@@ -1,9 +1,12 @@
 package io.cairn.run;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.NodeLifecycle;
+import io.cairn.contract.snapshot.Snapshot;
+import io.cairn.contract.snapshot.SnapshotName;
+import io.cairn.contract.step.Step;
 import io.cairn.drill.Drill;
 import io.cairn.drill.Failure;
-import io.cairn.engine.Context;
-import io.cairn.engine.NodeLifecycle;
 import io.cairn.engine.address.AddressMove;
 import io.cairn.engine.backup.BackupOperations;
 import io.cairn.engine.lvm.sizing.SnapshotCowSize;
@@ -11,9 +14,6 @@ import io.cairn.engine.lxc.ContainerClone;
 import io.cairn.engine.pacemaker.MaintenanceMode;
 import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.engine.pacemaker.WitnessBlock;
-import io.cairn.engine.snapshot.Snapshot;
-import io.cairn.engine.snapshot.SnapshotName;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;

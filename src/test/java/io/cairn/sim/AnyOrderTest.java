@@ -2,9 +2,9 @@ package io.cairn.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.step.UnmetNeeds;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.step.UnmetNeeds;
 import io.cairn.operate.Apply;
 import io.cairn.operate.ClusterConnection;
 import io.cairn.plan.Plan;

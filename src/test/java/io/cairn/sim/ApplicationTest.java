@@ -15,7 +15,7 @@ import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.AppContext;
 import io.cairn.app.session.Invocation;
-import io.cairn.engine.Engines;
+import io.cairn.contract.Engines;
 import io.cairn.view.status.Status;
 import io.cairn.view.status.Verdict;
 import java.io.IOException;

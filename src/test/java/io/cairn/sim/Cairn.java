@@ -1,6 +1,6 @@
 package io.cairn.sim;
 
-import io.cairn.engine.Engines;
+import io.cairn.contract.Engines;
 import io.cairn.graph.Cluster;
 import io.cairn.host.NodeLock;
 import io.cairn.operate.ClusterConnection;

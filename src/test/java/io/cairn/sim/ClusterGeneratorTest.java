@@ -2,8 +2,8 @@ package io.cairn.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Engine;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Engine;
 import io.cairn.graph.Cluster;
 import java.util.SplittableRandom;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
 package io.cairn.sim;
 
-import io.cairn.engine.Engine;
-import io.cairn.engine.Engines;
+import io.cairn.contract.Engine;
+import io.cairn.contract.Engines;
 import io.cairn.engine.drbd.DrbdEngine;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.firewall.FirewallEngine;

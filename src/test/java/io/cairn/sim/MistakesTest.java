@@ -2,15 +2,15 @@ package io.cairn.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Engine;
-import io.cairn.engine.Engines;
+import io.cairn.contract.Engine;
+import io.cairn.contract.Engines;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.drbd.DrbdEngine;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.lvm.LvmEngine;
 import io.cairn.engine.raid.RaidEngine;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.Step;
 import io.cairn.operate.Apply;
 import java.util.List;
 import java.util.Map;

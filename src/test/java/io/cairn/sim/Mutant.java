@@ -1,10 +1,10 @@
 package io.cairn.sim;
 
-import io.cairn.engine.Engine;
-import io.cairn.engine.step.Action;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Engine;
+import io.cairn.contract.step.Action;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.Step;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -3,8 +3,8 @@ package io.cairn.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cli.Typed;
-import io.cairn.engine.Engine;
-import io.cairn.engine.Engines;
+import io.cairn.contract.Engine;
+import io.cairn.contract.Engines;
 import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
 import io.cairn.engine.service.ServiceEngine;

@@ -3,8 +3,8 @@ package io.cairn.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.bench.Pairs;
-import io.cairn.engine.Engines;
-import io.cairn.engine.fact.Observed;
+import io.cairn.contract.Engines;
+import io.cairn.contract.fact.Observed;
 import io.cairn.operate.Apply;
 import io.cairn.survey.Recording;
 import java.io.IOException;

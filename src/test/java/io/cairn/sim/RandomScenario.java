@@ -1,6 +1,6 @@
 package io.cairn.sim;
 
-import io.cairn.engine.Engines;
+import io.cairn.contract.Engines;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;

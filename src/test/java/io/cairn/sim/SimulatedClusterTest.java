@@ -2,8 +2,8 @@ package io.cairn.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.name.NodeName;
 import io.cairn.operate.Apply;
 import io.cairn.operate.Destroy;

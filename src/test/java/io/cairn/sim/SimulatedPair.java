@@ -1,8 +1,8 @@
 package io.cairn.sim;
 
 import io.cairn.app.session.AppContext;
-import io.cairn.engine.Context;
-import io.cairn.engine.Engines;
+import io.cairn.contract.Context;
+import io.cairn.contract.Engines;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Host;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
 import io.cairn.cli.Typed;
+import io.cairn.contract.Engines;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Finding.Severity;
-import io.cairn.engine.Engines;
-import io.cairn.engine.step.Step;
 import io.cairn.operate.Apply;
 import io.cairn.operate.Move;
 import io.cairn.plan.Planner;

@@ -1,6 +1,6 @@
 package io.cairn.sim;
 
-import io.cairn.engine.step.Step;
+import io.cairn.contract.step.Step;
 import io.cairn.operate.Apply;
 import io.cairn.operate.Move;
 import io.cairn.plan.Planner;

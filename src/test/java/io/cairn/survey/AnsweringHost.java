@@ -1,7 +1,7 @@
 package io.cairn.survey;
 
-import io.cairn.engine.Engines;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.Engines;
+import io.cairn.contract.fact.Probe;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Host;

@@ -2,7 +2,7 @@ package io.cairn.survey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.fact.BlockDevices.Device;
+import io.cairn.contract.fact.BlockDevices.Device;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Reply;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import io.cairn.app.session.AllEngines;
 import io.cairn.cli.PlanCasesTest;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package io.cairn.survey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cli.PlanCasesTest;
-import io.cairn.engine.Context;
-import io.cairn.engine.LoopbackServer;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.Context;
+import io.cairn.contract.LoopbackServer;
+import io.cairn.contract.fact.Probe;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 import java.io.IOException;

@@ -2,11 +2,11 @@ package io.cairn.survey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.fact.Mounts;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Observed.NodeSurvey;
-import io.cairn.engine.fact.SystemFacts;
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.fact.Mounts;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Observed.NodeSurvey;
+import io.cairn.contract.fact.SystemFacts;
 import io.cairn.shell.Reply;
 import java.time.Duration;
 import java.util.List;

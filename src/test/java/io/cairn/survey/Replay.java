@@ -2,10 +2,10 @@ package io.cairn.survey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Engines;
-import io.cairn.engine.fact.Observed;
-import io.cairn.engine.fact.Observed.NodeSurvey;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.Engines;
+import io.cairn.contract.fact.Observed;
+import io.cairn.contract.fact.Observed.NodeSurvey;
+import io.cairn.contract.fact.Probe;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;

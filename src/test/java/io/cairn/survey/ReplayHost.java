@@ -1,6 +1,6 @@
 package io.cairn.survey;
 
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.fact.Probe;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Host;
 import io.cairn.host.LoginErrors;

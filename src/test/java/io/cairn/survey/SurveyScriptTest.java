@@ -3,7 +3,7 @@ package io.cairn.survey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.fact.Probe;
 import io.cairn.shell.Reply;
 import io.cairn.survey.SurveyScript.Answers;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.app.ManageAlerts;
 import io.cairn.app.file.DrillReportFiles;
 import io.cairn.cli.PlanCasesTest;
-import io.cairn.engine.ClusterEvent;
+import io.cairn.contract.ClusterEvent;
 import io.cairn.graph.name.ClusterName;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.cairn.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cli.PlanCasesTest;
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.graph.name.LayerName;
 import io.cairn.view.status.Status;
 import io.cairn.view.status.Verdict;

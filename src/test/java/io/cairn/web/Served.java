@@ -6,7 +6,7 @@ import io.cairn.app.ManageAlerts;
 import io.cairn.app.WatchCluster;
 import io.cairn.app.file.DrillReportFiles;
 import io.cairn.cli.PlanCasesTest;
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cairn.app.port.UserException;
 import io.cairn.cli.PlanCasesTest;
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.view.status.Metrics;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package io.cairn.app.change;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.LayerState;
+import io.cairn.contract.Context;
+import io.cairn.contract.LayerState;
 import io.cairn.engine.address.AddressMove;
 import io.cairn.engine.backup.BackupOperations;
 import io.cairn.graph.Cluster;

@@ -1,6 +1,6 @@
 package io.cairn.app.change;
 
-import io.cairn.engine.step.Effect;
+import io.cairn.contract.step.Effect;
 import io.cairn.graph.Cluster;
 import io.cairn.plan.Plan;
 import java.util.List;

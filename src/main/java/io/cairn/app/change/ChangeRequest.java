@@ -9,7 +9,7 @@ import io.cairn.app.MoveLayer;
 import io.cairn.app.file.SelectedNames;
 import io.cairn.app.port.Result;
 import io.cairn.app.session.Invocation;
-import io.cairn.engine.snapshot.SnapshotName;
+import io.cairn.contract.snapshot.SnapshotName;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.cairn.app.change;
 
-import io.cairn.engine.step.Step;
+import io.cairn.contract.step.Step;
 import io.cairn.view.plan.Progress;
 import java.time.Duration;
 import java.time.Instant;

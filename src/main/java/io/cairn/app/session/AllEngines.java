@@ -1,6 +1,6 @@
 package io.cairn.app.session;
 
-import io.cairn.engine.Engines;
+import io.cairn.contract.Engines;
 import io.cairn.engine.address.AddressEngine;
 import io.cairn.engine.backup.BackupEngine;
 import io.cairn.engine.compose.ComposeEngine;

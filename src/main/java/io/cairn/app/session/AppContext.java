@@ -1,7 +1,7 @@
 package io.cairn.app.session;
 
 import io.cairn.app.port.SecretSource;
-import io.cairn.engine.Engines;
+import io.cairn.contract.Engines;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.node.Node;
 import io.cairn.host.Host;

@@ -3,7 +3,7 @@ package io.cairn.app.session;
 import io.cairn.app.port.Reporter;
 import io.cairn.app.port.Result;
 import io.cairn.cluster.edit.FromEdit;
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.engine.backup.BackupOperations;
 import io.cairn.operate.Apply;
 import io.cairn.plan.Plan;

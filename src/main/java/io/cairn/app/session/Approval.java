@@ -2,7 +2,7 @@ package io.cairn.app.session;
 
 import io.cairn.app.port.Approver;
 import io.cairn.app.port.UserException;
-import io.cairn.engine.step.Effect;
+import io.cairn.contract.step.Effect;
 import io.cairn.plan.Plan;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.cairn.app.session;
 
 import io.cairn.app.port.UserException;
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.engine.export.ExportLogin;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.Password;

@@ -2,7 +2,7 @@ package io.cairn.app.session;
 
 import io.cairn.app.port.Frontend;
 import io.cairn.app.port.UserException;
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.engine.pacemaker.FenceDevice;
 import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.graph.name.NodeName;

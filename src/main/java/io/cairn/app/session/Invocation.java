@@ -7,7 +7,7 @@ import io.cairn.app.port.ProgressListener;
 import io.cairn.app.port.Reporter;
 import io.cairn.app.port.UserException;
 import io.cairn.cluster.ClusterFile;
-import io.cairn.engine.Engines;
+import io.cairn.contract.Engines;
 import io.cairn.graph.Cluster;
 import io.cairn.host.NodeLock;
 import io.cairn.provider.lab.Lab;

@@ -1,7 +1,7 @@
 package io.cairn.app.session;
 
 import io.cairn.app.port.UserException;
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.engine.notify.NotifyOperations;
 import io.cairn.engine.notify.WebhookSecret;
 import io.cairn.graph.name.NodeName;

@@ -6,7 +6,7 @@ import io.cairn.app.ManageBackups;
 import io.cairn.cli.option.ChangeOptions;
 import io.cairn.cli.option.ClusterOptions;
 import io.cairn.cli.terminal.ExitCode;
-import io.cairn.engine.StoredBackup;
+import io.cairn.contract.StoredBackup;
 import io.cairn.view.BackupJson;
 import java.util.List;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import io.cairn.cli.option.ClusterOptions;
 import io.cairn.cli.option.PointInTime;
 import io.cairn.cli.terminal.ExitCode;
 import io.cairn.cli.terminal.Terminal;
-import io.cairn.engine.LogEntry;
+import io.cairn.contract.LogEntry;
 import io.cairn.view.LogsView;
 import io.cairn.view.terminal.Screen;
 import java.nio.file.Path;

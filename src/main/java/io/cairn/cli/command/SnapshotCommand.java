@@ -5,7 +5,7 @@ import io.cairn.cli.option.ChangeOptions;
 import io.cairn.cli.option.ClusterOptions;
 import io.cairn.cli.option.DryRunOption;
 import io.cairn.cli.terminal.ExitCode;
-import io.cairn.engine.snapshot.Snapshot;
+import io.cairn.contract.snapshot.Snapshot;
 import io.cairn.view.SnapshotJson;
 import java.util.List;
 import java.util.Optional;

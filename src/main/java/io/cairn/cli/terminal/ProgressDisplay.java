@@ -1,8 +1,8 @@
 package io.cairn.cli.terminal;
 
 import io.cairn.app.port.Pausable;
-import io.cairn.engine.step.Action;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.step.Action;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
 import io.cairn.run.RunEvent;

@@ -1,13 +1,13 @@
 package io.cairn.engine.address;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.LayerCondition;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.LayerCondition;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Vip;

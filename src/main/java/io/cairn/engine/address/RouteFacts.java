@@ -1,10 +1,10 @@
 package io.cairn.engine.address;
 
+import io.cairn.contract.Health;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Health;
-import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import java.util.List;

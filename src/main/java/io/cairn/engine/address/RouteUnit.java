@@ -1,9 +1,9 @@
 package io.cairn.engine.address;
 
-import io.cairn.engine.Alerting;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.Alerting;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.RouteHook;
 import io.cairn.graph.Vip;

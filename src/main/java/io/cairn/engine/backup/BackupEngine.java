@@ -1,12 +1,12 @@
 package io.cairn.engine.backup;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.Engine;
+import io.cairn.contract.Measured;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.Engine;
-import io.cairn.engine.Measured;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.cairn.engine.backup;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.Context;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.GlusterLayer;

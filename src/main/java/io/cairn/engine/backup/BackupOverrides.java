@@ -1,8 +1,8 @@
 package io.cairn.engine.backup;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.Quiescable;
-import io.cairn.engine.Workload;
+import io.cairn.contract.Context;
+import io.cairn.contract.Quiescable;
+import io.cairn.contract.Workload;
 import io.cairn.graph.Layer;
 import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;

@@ -1,16 +1,16 @@
 package io.cairn.engine.backup;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.NodeCondition;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.SecretFile;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.systemd.UnitCommands;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.NodeCondition;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.SecretFile;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.systemd.UnitCommands;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;

@@ -1,13 +1,13 @@
 package io.cairn.engine.backup;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.Measured;
+import io.cairn.contract.Measured.Measurement;
+import io.cairn.contract.NodeState;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.Measured;
-import io.cairn.engine.Measured.Measurement;
-import io.cairn.engine.NodeState;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.ExistingLayer;

@@ -1,6 +1,6 @@
 package io.cairn.engine.backup;
 
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.shell.Shell;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.cairn.engine.backup;
 
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.policy.BackupSchedule;
 import io.cairn.shell.Script;

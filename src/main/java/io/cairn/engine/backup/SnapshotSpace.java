@@ -1,10 +1,10 @@
 package io.cairn.engine.backup;
 
+import io.cairn.contract.BlockProvider;
+import io.cairn.contract.Context;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.BlockProvider;
-import io.cairn.engine.Context;
 import io.cairn.graph.Below;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.ExistingLayer;

@@ -1,8 +1,8 @@
 package io.cairn.engine.compose;
 
-import io.cairn.engine.readiness.ReadinessProbe;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.readiness.ReadinessProbe;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.ComposeApp;
 import io.cairn.graph.FileSystem;

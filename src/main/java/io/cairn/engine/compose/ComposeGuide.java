@@ -1,7 +1,7 @@
 package io.cairn.engine.compose;
 
-import io.cairn.engine.LayerGuide;
-import io.cairn.engine.LayerSizes;
+import io.cairn.contract.LayerGuide;
+import io.cairn.contract.LayerSizes;
 import io.cairn.graph.name.LayerName;
 import java.util.List;
 import java.util.Optional;

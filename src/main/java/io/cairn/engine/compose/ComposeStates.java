@@ -1,14 +1,14 @@
 package io.cairn.engine.compose;
 
+import io.cairn.contract.Activity;
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.fact.Distribution;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Activity;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.fact.Distribution;
-import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.ComposeApp;
 import io.cairn.graph.name.NodeName;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.cairn.engine.compose;
 
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Step;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

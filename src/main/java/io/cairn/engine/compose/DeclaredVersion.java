@@ -1,7 +1,7 @@
 package io.cairn.engine.compose;
 
-import io.cairn.engine.readiness.ReadinessProbe;
-import io.cairn.engine.step.Payload;
+import io.cairn.contract.readiness.ReadinessProbe;
+import io.cairn.contract.step.Payload;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.ComposeApp;
 import io.cairn.graph.ComposeProject;

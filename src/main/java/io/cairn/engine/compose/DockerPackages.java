@@ -1,11 +1,11 @@
 package io.cairn.engine.compose;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.AptCommands;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.LayerCondition;
-import io.cairn.engine.step.NodeCondition;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.AptCommands;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.LayerCondition;
+import io.cairn.contract.step.NodeCondition;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.ComposeApp;
 import io.cairn.graph.name.NodeName;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.cairn.engine.compose;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.snapshot.SnapshotName;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Context;
+import io.cairn.contract.snapshot.SnapshotName;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.Layer;
 import java.util.List;
 

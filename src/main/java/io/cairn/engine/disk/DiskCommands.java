@@ -1,8 +1,8 @@
 package io.cairn.engine.disk;
 
-import io.cairn.engine.step.BlankDevice;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Guard;
+import io.cairn.contract.step.BlankDevice;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Guard;
 import io.cairn.graph.Partition;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.unit.Size;

@@ -1,14 +1,14 @@
 package io.cairn.engine.disk;
 
+import io.cairn.contract.BlockProvider;
+import io.cairn.contract.Context;
+import io.cairn.contract.LayerGuide;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.Requirements;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.BlankDevice;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.BlockProvider;
-import io.cairn.engine.Context;
-import io.cairn.engine.LayerGuide;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.Requirements;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.step.BlankDevice;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Partition;

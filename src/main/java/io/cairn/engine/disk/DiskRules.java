@@ -1,13 +1,13 @@
 package io.cairn.engine.disk;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.fact.BlockDevices.Device;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.BlankDevice;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.fact.BlockDevices.Device;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.BlankDevice;
 import io.cairn.graph.LayerTraits;
 import io.cairn.graph.Neighbors;
 import io.cairn.graph.Partition;

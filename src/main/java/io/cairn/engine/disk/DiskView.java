@@ -1,8 +1,8 @@
 package io.cairn.engine.disk;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.BlockDevices.Device;
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.BlockDevices.Device;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.graph.ExistingLayer;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Partition;

@@ -1,12 +1,12 @@
 package io.cairn.engine.disk;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.ExistingEngine;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.ExistingEngine;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.ExistingLayer;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Neighbors;

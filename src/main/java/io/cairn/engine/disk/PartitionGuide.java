@@ -1,8 +1,8 @@
 package io.cairn.engine.disk;
 
-import io.cairn.engine.LayerGuide;
-import io.cairn.engine.LayerSizes;
-import io.cairn.engine.Resizing;
+import io.cairn.contract.LayerGuide;
+import io.cairn.contract.LayerSizes;
+import io.cairn.contract.Resizing;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Partition;
 import io.cairn.graph.name.LayerName;

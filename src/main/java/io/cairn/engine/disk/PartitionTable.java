@@ -1,7 +1,7 @@
 package io.cairn.engine.disk;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
 import io.cairn.graph.Partition;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.shell.Reply;

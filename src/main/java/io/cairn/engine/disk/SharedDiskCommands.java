@@ -1,7 +1,7 @@
 package io.cairn.engine.disk;
 
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Guard;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Guard;
 import io.cairn.graph.Partition;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.shell.Script;

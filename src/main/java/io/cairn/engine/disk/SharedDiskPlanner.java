@@ -1,11 +1,11 @@
 package io.cairn.engine.disk;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.NodeCondition;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.NodeCondition;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.Partition;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.cairn.engine.disk;
 
+import io.cairn.contract.fact.BlockDevices;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.fact.BlockDevices;
 import io.cairn.graph.Partition;
 import java.util.ArrayList;
 import java.util.List;

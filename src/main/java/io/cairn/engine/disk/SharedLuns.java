@@ -1,10 +1,10 @@
 package io.cairn.engine.disk;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.BlockDevices;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.BlockDevices;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.cairn.engine.drbd;
 
+import io.cairn.contract.systemd.Units;
 import io.cairn.engine.drbd.state.DrbdPaths;
-import io.cairn.engine.systemd.Units;
 import io.cairn.graph.name.LayerName;
 import io.cairn.shell.Script;
 

@@ -1,6 +1,6 @@
 package io.cairn.engine.drbd;
 
-import io.cairn.engine.ConnectionState;
+import io.cairn.contract.ConnectionState;
 import io.cairn.engine.drbd.state.ProcDrbd;
 import java.util.Map;
 

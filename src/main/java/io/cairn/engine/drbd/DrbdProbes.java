@@ -1,6 +1,9 @@
 package io.cairn.engine.drbd;
 
-import io.cairn.engine.FencePeer;
+import io.cairn.contract.FencePeer;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.systemd.Units;
 import io.cairn.engine.drbd.command.DrbdUnits;
 import io.cairn.engine.drbd.command.ExternalMetadata;
 import io.cairn.engine.drbd.plan.BackingDiskRename;
@@ -9,9 +12,6 @@ import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.KernelLog;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;

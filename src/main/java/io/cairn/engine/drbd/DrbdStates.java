@@ -1,17 +1,17 @@
 package io.cairn.engine.drbd;
 
+import io.cairn.contract.Activity;
+import io.cairn.contract.ConnectionState;
+import io.cairn.contract.Context;
+import io.cairn.contract.DiskState;
+import io.cairn.contract.DrbdRole;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.Measured;
+import io.cairn.contract.Measured.Measurement;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.MessageCode;
-import io.cairn.engine.Activity;
-import io.cairn.engine.ConnectionState;
-import io.cairn.engine.Context;
-import io.cairn.engine.DiskState;
-import io.cairn.engine.DrbdRole;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.Measured;
-import io.cairn.engine.Measured.Measurement;
 import io.cairn.engine.drbd.check.DrbdRules;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.DrbdFacts;

@@ -1,10 +1,10 @@
 package io.cairn.engine.drbd;
 
+import io.cairn.contract.Alerting;
+import io.cairn.contract.LayerState;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Alerting;
-import io.cairn.engine.LayerState;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.NearPair;

@@ -1,7 +1,7 @@
 package io.cairn.engine.export;
 
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Export;
 import io.cairn.graph.name.NodeName;

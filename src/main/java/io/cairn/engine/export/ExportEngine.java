@@ -1,16 +1,16 @@
 package io.cairn.engine.export;
 
+import io.cairn.contract.Activatable;
+import io.cairn.contract.Context;
+import io.cairn.contract.LayerGuide;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.Requirements;
+import io.cairn.contract.Workload;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.readiness.HealthCheck;
+import io.cairn.contract.readiness.Monitored;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Activatable;
-import io.cairn.engine.Context;
-import io.cairn.engine.LayerGuide;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.Requirements;
-import io.cairn.engine.Workload;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.readiness.HealthCheck;
-import io.cairn.engine.readiness.Monitored;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Export;
 import io.cairn.graph.FirewallPorts;

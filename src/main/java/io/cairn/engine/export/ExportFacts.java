@@ -1,8 +1,8 @@
 package io.cairn.engine.export;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.readiness.ReadyState;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.readiness.ReadyState;
 import io.cairn.graph.name.LayerName;
 import io.cairn.shell.Reply;
 import io.cairn.shell.Script;

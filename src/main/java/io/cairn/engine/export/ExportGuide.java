@@ -1,7 +1,7 @@
 package io.cairn.engine.export;
 
-import io.cairn.engine.LayerGuide;
-import io.cairn.engine.LayerSizes;
+import io.cairn.contract.LayerGuide;
+import io.cairn.contract.LayerSizes;
 import io.cairn.graph.Export;
 import io.cairn.graph.Share;
 import io.cairn.graph.name.LayerName;

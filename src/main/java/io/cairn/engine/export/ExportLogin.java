@@ -1,6 +1,6 @@
 package io.cairn.engine.export;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Export;
 import io.cairn.graph.Share;

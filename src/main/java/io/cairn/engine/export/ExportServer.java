@@ -1,6 +1,6 @@
 package io.cairn.engine.export;
 
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Export;
 import io.cairn.graph.FileSystem;

@@ -1,14 +1,14 @@
 package io.cairn.engine.export;
 
+import io.cairn.contract.Activity;
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.readiness.ReadyState;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Activity;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.readiness.ReadyState;
 import io.cairn.graph.Export;
 import io.cairn.graph.name.NodeName;
 import java.util.List;

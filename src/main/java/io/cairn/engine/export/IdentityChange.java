@@ -1,9 +1,9 @@
 package io.cairn.engine.export;
 
+import io.cairn.contract.Context;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
 import io.cairn.graph.Export;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Share;

@@ -1,6 +1,6 @@
 package io.cairn.engine.export;
 
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.graph.Export;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.Share;

@@ -1,8 +1,8 @@
 package io.cairn.engine.export;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.Requirements;
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.Context;
+import io.cairn.contract.Requirements;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.graph.Export;
 import io.cairn.graph.Share;
 import io.cairn.graph.name.NodeName;

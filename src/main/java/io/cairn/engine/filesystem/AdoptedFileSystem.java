@@ -1,9 +1,9 @@
 package io.cairn.engine.filesystem;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;

@@ -1,6 +1,6 @@
 package io.cairn.engine.filesystem;
 
-import io.cairn.engine.step.Command;
+import io.cairn.contract.step.Command;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.shell.Shell;

@@ -1,7 +1,7 @@
 package io.cairn.engine.filesystem;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 

@@ -1,14 +1,14 @@
 package io.cairn.engine.filesystem;
 
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.NodeCondition;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.NodeCondition;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;

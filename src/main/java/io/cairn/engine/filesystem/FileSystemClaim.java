@@ -1,10 +1,10 @@
 package io.cairn.engine.filesystem;
 
-import io.cairn.engine.fact.DeviceNames;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.LayerCondition;
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.fact.DeviceNames;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.LayerCondition;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystem;

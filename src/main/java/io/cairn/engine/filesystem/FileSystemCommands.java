@@ -1,9 +1,9 @@
 package io.cairn.engine.filesystem;
 
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.CreationMarker;
-import io.cairn.engine.systemd.MountHolders;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.CreationMarker;
+import io.cairn.contract.systemd.MountHolders;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.shell.Script;

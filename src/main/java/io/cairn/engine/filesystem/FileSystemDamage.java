@@ -1,10 +1,10 @@
 package io.cairn.engine.filesystem;
 
+import io.cairn.contract.Alerting;
+import io.cairn.contract.fact.Mounts;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Alerting;
-import io.cairn.engine.fact.Mounts;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;

@@ -1,7 +1,7 @@
 package io.cairn.engine.filesystem;
 
-import io.cairn.engine.fact.DeviceNames;
-import io.cairn.engine.step.Guard;
+import io.cairn.contract.fact.DeviceNames;
+import io.cairn.contract.step.Guard;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;

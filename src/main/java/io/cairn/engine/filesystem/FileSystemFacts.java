@@ -1,8 +1,8 @@
 package io.cairn.engine.filesystem;
 
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.fact.Mounts;
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.fact.Mounts;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.shell.Reply;

@@ -1,9 +1,9 @@
 package io.cairn.engine.filesystem;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.step.BlankDevice;
-import io.cairn.engine.step.DeviceIdentity;
-import io.cairn.engine.step.Guard;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.BlankDevice;
+import io.cairn.contract.step.DeviceIdentity;
+import io.cairn.contract.step.Guard;
 import io.cairn.graph.Below;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.ExistingLayer;

@@ -1,7 +1,7 @@
 package io.cairn.engine.filesystem;
 
-import io.cairn.engine.LayerGuide;
-import io.cairn.engine.LayerSizes;
+import io.cairn.contract.LayerGuide;
+import io.cairn.contract.LayerSizes;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.LayerName;
 import io.cairn.shell.Shell;

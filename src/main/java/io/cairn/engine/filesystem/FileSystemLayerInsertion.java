@@ -1,16 +1,16 @@
 package io.cairn.engine.filesystem;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.PendingInsertion;
-import io.cairn.engine.Shrinking;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.CreateIfMissing;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.NodeCondition;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Context;
+import io.cairn.contract.PendingInsertion;
+import io.cairn.contract.Shrinking;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.CreateIfMissing;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.NodeCondition;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.DevicePath;

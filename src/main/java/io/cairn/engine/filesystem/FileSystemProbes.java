@@ -1,8 +1,8 @@
 package io.cairn.engine.filesystem;
 
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.step.BlankDevice;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.BlankDevice;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;

@@ -1,14 +1,14 @@
 package io.cairn.engine.filesystem;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.UndeclaredLayer;
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.fact.BlockDevices.Device;
+import io.cairn.contract.fact.Mounts;
+import io.cairn.contract.step.BlankDevice;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.UndeclaredLayer;
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.fact.BlockDevices.Device;
-import io.cairn.engine.fact.Mounts;
-import io.cairn.engine.step.BlankDevice;
 import io.cairn.graph.Below;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.FileSystem;

@@ -1,16 +1,16 @@
 package io.cairn.engine.filesystem;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.Shrinking;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.LayerCondition;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.systemd.UnitCommands;
+import io.cairn.contract.Context;
+import io.cairn.contract.Shrinking;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.LayerCondition;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.systemd.UnitCommands;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.Mobility;
 import io.cairn.graph.name.NodeName;

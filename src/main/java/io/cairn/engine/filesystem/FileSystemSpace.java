@@ -1,9 +1,9 @@
 package io.cairn.engine.filesystem;
 
+import io.cairn.contract.Alerting;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Alerting;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.FileSystemFormat;

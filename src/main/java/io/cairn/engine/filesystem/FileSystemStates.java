@@ -1,14 +1,14 @@
 package io.cairn.engine.filesystem;
 
+import io.cairn.contract.Activity;
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.fact.Mounts;
+import io.cairn.contract.snapshot.SnapshotTimers;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Activity;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.fact.Mounts;
-import io.cairn.engine.snapshot.SnapshotTimers;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;

@@ -1,12 +1,12 @@
 package io.cairn.engine.filesystem;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.BlockDevices.Device;
+import io.cairn.contract.fact.Mounts;
+import io.cairn.contract.systemd.Units;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.BlockDevices.Device;
-import io.cairn.engine.fact.Mounts;
-import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Below;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.Mobility;

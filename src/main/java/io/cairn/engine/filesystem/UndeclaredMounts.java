@@ -1,13 +1,13 @@
 package io.cairn.engine.filesystem;
 
+import io.cairn.contract.BlockProvider;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.BlockDevices.Device;
+import io.cairn.contract.fact.Mounts;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.BlockProvider;
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.BlockDevices.Device;
-import io.cairn.engine.fact.Mounts;
-import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.cairn.engine.firewall;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.systemd.TableWatch;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.systemd.TableWatch;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.shell.Reply;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.cairn.engine.firewall;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.shell.Reply;
 import java.util.List;

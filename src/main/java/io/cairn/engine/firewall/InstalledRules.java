@@ -1,10 +1,10 @@
 package io.cairn.engine.firewall;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.KeptEntries;
-import io.cairn.engine.OmittedLayers;
-import io.cairn.engine.fact.InstalledUnit.Kind;
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.Context;
+import io.cairn.contract.KeptEntries;
+import io.cairn.contract.OmittedLayers;
+import io.cairn.contract.fact.InstalledUnit.Kind;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.name.LayerName;

@@ -1,13 +1,13 @@
 package io.cairn.engine.gluster;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.LayerEngine;
+import io.cairn.contract.LayerGuide;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.Requirements;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.LayerEngine;
-import io.cairn.engine.LayerGuide;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.Requirements;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.GlusterLayer;

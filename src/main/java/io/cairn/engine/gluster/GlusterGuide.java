@@ -1,7 +1,7 @@
 package io.cairn.engine.gluster;
 
-import io.cairn.engine.LayerGuide;
-import io.cairn.engine.LayerSizes;
+import io.cairn.contract.LayerGuide;
+import io.cairn.contract.LayerSizes;
 import io.cairn.graph.GlusterLayer;
 import io.cairn.graph.GlusterMount;
 import io.cairn.graph.GlusterVolume;

@@ -1,7 +1,7 @@
 package io.cairn.engine.gluster;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.name.NodeName;

@@ -1,10 +1,10 @@
 package io.cairn.engine.gluster;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.systemd.Units;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.name.NodeName;

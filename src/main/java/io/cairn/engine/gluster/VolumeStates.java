@@ -1,9 +1,9 @@
 package io.cairn.engine.gluster;
 
-import io.cairn.engine.Activity;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
+import io.cairn.contract.Activity;
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
 import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.name.NodeName;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.cairn.engine.luks;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.Probe;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;

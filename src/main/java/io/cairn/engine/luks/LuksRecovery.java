@@ -1,6 +1,6 @@
 package io.cairn.engine.luks;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.graph.Luks;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;

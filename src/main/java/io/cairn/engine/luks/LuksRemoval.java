@@ -1,15 +1,15 @@
 package io.cairn.engine.luks;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.step.BlankDevice;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.LayerCondition;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.systemd.UnitCommands;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.BlankDevice;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.LayerCondition;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.systemd.UnitCommands;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Luks;
 import io.cairn.graph.name.DevicePath;
 import java.util.ArrayList;

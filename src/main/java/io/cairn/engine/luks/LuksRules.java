@@ -1,9 +1,9 @@
 package io.cairn.engine.luks;
 
+import io.cairn.contract.step.BlankDevice;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.step.BlankDevice;
 import io.cairn.graph.Below;
 import io.cairn.graph.Luks;
 import io.cairn.graph.name.NodeName;

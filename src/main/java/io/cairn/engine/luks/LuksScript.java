@@ -1,10 +1,10 @@
 package io.cairn.engine.luks;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.FencePeer;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.Context;
+import io.cairn.contract.FencePeer;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.graph.Luks;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;

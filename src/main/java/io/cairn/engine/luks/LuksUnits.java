@@ -1,7 +1,7 @@
 package io.cairn.engine.luks;
 
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Luks;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.cairn.engine.luks;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.step.DeviceIdentity;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.DeviceIdentity;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Below;
 import io.cairn.graph.Luks;
 import io.cairn.graph.name.DevicePath;

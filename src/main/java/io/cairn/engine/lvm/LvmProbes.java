@@ -1,14 +1,14 @@
 package io.cairn.engine.lvm;
 
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.BlankDevice;
+import io.cairn.contract.systemd.Units;
 import io.cairn.engine.lvm.plan.GuestDisks;
 import io.cairn.engine.lvm.plan.PoolUsageTimer;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.LvmPaths;
 import io.cairn.engine.lvm.state.PoolCreationMarker;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.engine.step.BlankDevice;
-import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;

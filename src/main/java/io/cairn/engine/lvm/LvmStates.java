@@ -1,10 +1,10 @@
 package io.cairn.engine.lvm;
 
+import io.cairn.contract.Activity;
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Activity;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
 import io.cairn.engine.lvm.check.LvRules;
 import io.cairn.engine.lvm.check.PoolRules;
 import io.cairn.engine.lvm.check.VgRules;

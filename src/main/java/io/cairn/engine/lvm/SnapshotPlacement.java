@@ -1,6 +1,6 @@
 package io.cairn.engine.lvm;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.engine.lvm.sizing.ExtentAllocation;
 import io.cairn.engine.lvm.sizing.SnapshotCowSize;
 import io.cairn.engine.lvm.sizing.VgCapacity;

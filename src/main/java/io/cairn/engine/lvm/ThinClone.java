@@ -1,17 +1,17 @@
 package io.cairn.engine.lvm;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.DeviceNames;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.DeviceNames;
+import io.cairn.contract.snapshot.SnapshotName;
+import io.cairn.contract.snapshot.SnapshotTags;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.lvm.command.LvmGuards;
 import io.cairn.engine.lvm.plan.VgPlanner;
 import io.cairn.engine.lvm.sizing.SnapshotCowSize;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.engine.snapshot.SnapshotName;
-import io.cairn.engine.snapshot.SnapshotTags;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.ThinVolume;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;

@@ -1,8 +1,8 @@
 package io.cairn.engine.lxc;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Lxc;
 import io.cairn.graph.MacAddress;

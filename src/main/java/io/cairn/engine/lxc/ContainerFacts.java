@@ -1,9 +1,9 @@
 package io.cairn.engine.lxc;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.readiness.ReadyState;
-import io.cairn.engine.step.RootDirectory;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.readiness.ReadyState;
+import io.cairn.contract.step.RootDirectory;
 import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;

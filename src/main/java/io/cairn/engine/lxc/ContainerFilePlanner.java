@@ -1,14 +1,14 @@
 package io.cairn.engine.lxc;
 
-import io.cairn.engine.files.FileDiff;
-import io.cairn.engine.files.FileFacts;
-import io.cairn.engine.files.FileStage;
-import io.cairn.engine.files.SecretRecord;
-import io.cairn.engine.readiness.ReadinessProbe;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.files.FileDiff;
+import io.cairn.contract.files.FileFacts;
+import io.cairn.contract.files.FileStage;
+import io.cairn.contract.files.SecretRecord;
+import io.cairn.contract.readiness.ReadinessProbe;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.Lxc;
 import io.cairn.graph.ServiceFile;
 import io.cairn.graph.name.NodeName;

@@ -1,7 +1,7 @@
 package io.cairn.engine.lxc;
 
-import io.cairn.engine.LayerGuide;
-import io.cairn.engine.LayerSizes;
+import io.cairn.contract.LayerGuide;
+import io.cairn.contract.LayerSizes;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Lxc;
 import io.cairn.graph.name.LayerName;

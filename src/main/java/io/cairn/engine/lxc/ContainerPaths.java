@@ -1,8 +1,8 @@
 package io.cairn.engine.lxc;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.RootDirectory;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.RootDirectory;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystem;

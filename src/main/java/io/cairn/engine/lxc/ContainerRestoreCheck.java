@@ -1,10 +1,10 @@
 package io.cairn.engine.lxc;
 
-import io.cairn.engine.RestoreCheck;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.readiness.ReadinessProbe;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.RestoreCheck;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.readiness.ReadinessProbe;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;

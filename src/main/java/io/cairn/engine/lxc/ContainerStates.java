@@ -1,13 +1,13 @@
 package io.cairn.engine.lxc;
 
+import io.cairn.contract.Activity;
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.snapshot.SnapshotTimers;
+import io.cairn.contract.systemd.Units;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Activity;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.snapshot.SnapshotTimers;
-import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
 import java.util.List;

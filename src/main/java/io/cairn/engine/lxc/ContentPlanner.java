@@ -1,13 +1,13 @@
 package io.cairn.engine.lxc;
 
-import io.cairn.engine.files.SecretRecord;
-import io.cairn.engine.readiness.ReadinessProbe;
-import io.cairn.engine.step.AptCommands;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.LayerCondition;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.files.SecretRecord;
+import io.cairn.contract.readiness.ReadinessProbe;
+import io.cairn.contract.step.AptCommands;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.LayerCondition;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;

@@ -1,10 +1,10 @@
 package io.cairn.engine.lxc;
 
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.files.FileFacts;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.files.FileFacts;
 import io.cairn.graph.Lxc;
 import io.cairn.graph.ServiceFile;
 import io.cairn.graph.name.NodeName;

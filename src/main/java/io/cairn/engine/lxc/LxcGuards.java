@@ -1,7 +1,7 @@
 package io.cairn.engine.lxc;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.step.Guard;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Guard;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;

@@ -1,8 +1,8 @@
 package io.cairn.engine.lxc;
 
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.readiness.ReadyState;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.readiness.ReadyState;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Lxc;

@@ -1,11 +1,11 @@
 package io.cairn.engine.lxc;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.UndeclaredLayer;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.UndeclaredLayer;
-import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;

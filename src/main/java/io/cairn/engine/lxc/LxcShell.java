@@ -1,6 +1,6 @@
 package io.cairn.engine.lxc;
 
-import io.cairn.engine.readiness.ReadinessProbe;
+import io.cairn.contract.readiness.ReadinessProbe;
 import io.cairn.graph.Lxc;
 import io.cairn.shell.Shell;
 import java.util.Optional;

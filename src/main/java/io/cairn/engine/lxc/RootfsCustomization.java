@@ -1,6 +1,6 @@
 package io.cairn.engine.lxc;
 
-import io.cairn.engine.step.Command;
+import io.cairn.contract.step.Command;
 import io.cairn.graph.Lxc;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;

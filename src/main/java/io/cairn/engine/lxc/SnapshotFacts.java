@@ -1,9 +1,9 @@
 package io.cairn.engine.lxc;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.snapshot.Snapshot;
-import io.cairn.engine.snapshot.SnapshotName;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.snapshot.Snapshot;
+import io.cairn.contract.snapshot.SnapshotName;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;

@@ -1,7 +1,7 @@
 package io.cairn.engine.lxc;
 
-import io.cairn.engine.snapshot.SnapshotName;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.snapshot.SnapshotName;
+import io.cairn.contract.step.Step;
 import java.util.List;
 
 /** The origin of snapshots on Btrfs: a container, or a whole file system. */

@@ -1,10 +1,10 @@
 package io.cairn.engine.lxc;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.OmittedLayers;
-import io.cairn.engine.snapshot.Snapshot;
-import io.cairn.engine.snapshot.SnapshotName;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Context;
+import io.cairn.contract.OmittedLayers;
+import io.cairn.contract.snapshot.Snapshot;
+import io.cairn.contract.snapshot.SnapshotName;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.Application;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.ExistingLayer;

@@ -1,11 +1,11 @@
 package io.cairn.engine.lxc;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.UndeclaredLayer;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.systemd.Units;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.UndeclaredLayer;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.ExistingLayer;
 import io.cairn.graph.FileSystem;

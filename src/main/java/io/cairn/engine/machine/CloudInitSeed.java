@@ -1,7 +1,7 @@
 package io.cairn.engine.machine;
 
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.GuestNic;
 import io.cairn.graph.VirtualMachine;

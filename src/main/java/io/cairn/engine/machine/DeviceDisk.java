@@ -1,12 +1,12 @@
 package io.cairn.engine.machine;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.BlankDevice;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.CreationMarker;
-import io.cairn.engine.step.DeviceIdentity;
-import io.cairn.engine.step.Guard;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.BlankDevice;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.CreationMarker;
+import io.cairn.contract.step.DeviceIdentity;
+import io.cairn.contract.step.Guard;
 import io.cairn.graph.Below;
 import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;

@@ -1,11 +1,11 @@
 package io.cairn.engine.machine;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.OmittedUser;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.OmittedUser;
-import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Vip;
 import io.cairn.graph.VirtualMachine;

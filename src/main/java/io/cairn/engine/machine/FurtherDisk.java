@@ -1,8 +1,8 @@
 package io.cairn.engine.machine;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.step.BlankDevice;
-import io.cairn.engine.step.Guard;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.BlankDevice;
+import io.cairn.contract.step.Guard;
 import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
 import io.cairn.graph.VirtualMachine;

@@ -1,6 +1,6 @@
 package io.cairn.engine.machine;
 
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.shell.Script;
 
 /**

@@ -1,16 +1,16 @@
 package io.cairn.engine.machine;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.readiness.ReadinessProbe;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.DrbdShell;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.Locks;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.Context;
+import io.cairn.contract.readiness.ReadinessProbe;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.DrbdShell;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.Locks;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;

@@ -1,10 +1,10 @@
 package io.cairn.engine.machine;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.CreateIfMissing;
-import io.cairn.engine.step.Guard;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.CreateIfMissing;
+import io.cairn.contract.step.Guard;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;

@@ -1,7 +1,7 @@
 package io.cairn.engine.machine;
 
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.shell.Reply;
 import java.util.HashMap;

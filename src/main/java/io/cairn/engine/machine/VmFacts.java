@@ -1,7 +1,7 @@
 package io.cairn.engine.machine;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.readiness.ReadyState;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.readiness.ReadyState;
 import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Reply;

@@ -1,6 +1,6 @@
 package io.cairn.engine.machine;
 
-import io.cairn.engine.step.CreationMarker;
+import io.cairn.contract.step.CreationMarker;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.VirtualMachine;
 import java.nio.charset.StandardCharsets;

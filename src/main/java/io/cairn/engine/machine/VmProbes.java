@@ -1,8 +1,8 @@
 package io.cairn.engine.machine;
 
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.readiness.ReadinessProbe;
-import io.cairn.engine.readiness.ReadyState;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.readiness.ReadinessProbe;
+import io.cairn.contract.readiness.ReadyState;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;

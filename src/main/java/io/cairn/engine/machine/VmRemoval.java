@@ -1,13 +1,13 @@
 package io.cairn.engine.machine;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
 import io.cairn.graph.name.NodeName;

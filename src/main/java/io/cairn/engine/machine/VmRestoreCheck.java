@@ -1,9 +1,9 @@
 package io.cairn.engine.machine;
 
-import io.cairn.engine.RestoreCheck;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.RestoreCheck;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Firmware;
 import io.cairn.graph.VirtualMachine;

@@ -1,11 +1,11 @@
 package io.cairn.engine.machine;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.BlankDevice;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.BlankDevice;
 import io.cairn.graph.Firmware;
 import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.DevicePath;

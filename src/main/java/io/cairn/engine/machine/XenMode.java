@@ -1,7 +1,7 @@
 package io.cairn.engine.machine;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.graph.VirtualMachine;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,9 +1,9 @@
 package io.cairn.engine.network;
 
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Guard;
 import io.cairn.engine.network.change.DesiredNetwork;
 import io.cairn.engine.network.change.NetworkRollback;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Guard;
 import io.cairn.shell.Script;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
 package io.cairn.engine.network;
 
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.engine.network.change.CloudInit;
 import io.cairn.engine.network.change.Configuration;
 import io.cairn.engine.network.ifupdown.Ifupdown;

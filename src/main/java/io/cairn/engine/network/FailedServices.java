@@ -1,15 +1,15 @@
 package io.cairn.engine.network;
 
+import io.cairn.contract.Health;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Health;
-import io.cairn.engine.NodeState;
 import io.cairn.engine.network.change.NetworkFacts;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;

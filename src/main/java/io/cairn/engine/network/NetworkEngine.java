@@ -1,17 +1,17 @@
 package io.cairn.engine.network;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.Engine;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.fact.Seen;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.Engine;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.fact.Seen;
 import io.cairn.engine.network.change.DesiredNetwork;
 import io.cairn.engine.network.change.NetworkFacts;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.ExistingLayer;

@@ -1,6 +1,6 @@
 package io.cairn.engine.network;
 
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.fact.Probe;
 import io.cairn.engine.network.change.CloudInit;
 import io.cairn.engine.network.change.DesiredNetwork;
 import io.cairn.engine.network.change.NetworkRollback;

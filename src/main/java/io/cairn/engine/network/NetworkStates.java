@@ -1,8 +1,8 @@
 package io.cairn.engine.network;
 
+import io.cairn.contract.Health;
+import io.cairn.contract.NodeState;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Health;
-import io.cairn.engine.NodeState;
 import io.cairn.engine.network.change.Decider;
 import io.cairn.engine.network.change.DesiredNetwork;
 import io.cairn.engine.network.change.NetworkFacts;

@@ -1,7 +1,7 @@
 package io.cairn.engine.network;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
 import io.cairn.engine.network.change.Link;
 import io.cairn.engine.network.change.NetworkFacts;
 import io.cairn.graph.net.IpAddress;

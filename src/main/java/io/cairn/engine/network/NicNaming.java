@@ -1,16 +1,16 @@
 package io.cairn.engine.network;
 
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.network.change.DesiredNetwork;
 import io.cairn.engine.network.change.Link;
 import io.cairn.engine.network.change.NetworkFacts;
 import io.cairn.engine.network.change.NetworkRefusals;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;

@@ -1,8 +1,8 @@
 package io.cairn.engine.network;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.Seen;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.Seen;
 import io.cairn.engine.network.change.Configuration;
 import io.cairn.engine.network.change.Decider;
 import io.cairn.engine.network.change.Decision;

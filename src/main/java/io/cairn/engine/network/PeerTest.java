@@ -1,8 +1,8 @@
 package io.cairn.engine.network;
 
+import io.cairn.contract.step.Guard;
 import io.cairn.engine.network.change.DesiredNetwork;
 import io.cairn.engine.network.change.Link;
-import io.cairn.engine.step.Guard;
 import io.cairn.graph.name.NetworkName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;

@@ -1,13 +1,13 @@
 package io.cairn.engine.node;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.Distribution;
+import io.cairn.contract.fact.Observed;
+import io.cairn.contract.fact.SystemFacts;
 import io.cairn.diagnostic.AccessFailure;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.Distribution;
-import io.cairn.engine.fact.Observed;
-import io.cairn.engine.fact.SystemFacts;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.SshTarget;

@@ -1,6 +1,6 @@
 package io.cairn.engine.node;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.graph.name.NodeName;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.cairn.engine.node;
 
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.HostNames;

@@ -1,15 +1,15 @@
 package io.cairn.engine.node;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Seen;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.NodeCondition;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Seen;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.NodeCondition;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.HostNames;
 import io.cairn.graph.name.NodeName;

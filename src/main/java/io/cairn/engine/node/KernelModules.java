@@ -1,7 +1,7 @@
 package io.cairn.engine.node;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Seen;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Seen;
 import io.cairn.shell.Reply;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.cairn.engine.node;
 
+import io.cairn.contract.Alerting;
+import io.cairn.contract.Context;
+import io.cairn.contract.Engine;
+import io.cairn.contract.FailbackCheck;
+import io.cairn.contract.NewerScripts;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.ReleaseMarker;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Alerting;
-import io.cairn.engine.Context;
-import io.cairn.engine.Engine;
-import io.cairn.engine.FailbackCheck;
-import io.cairn.engine.NewerScripts;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.ReleaseMarker;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.Layer;

@@ -1,11 +1,11 @@
 package io.cairn.engine.node;
 
-import io.cairn.engine.Engine;
-import io.cairn.engine.Engines;
-import io.cairn.engine.LayerEngine;
-import io.cairn.engine.Requirements;
-import io.cairn.engine.fact.Distribution;
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.Engine;
+import io.cairn.contract.Engines;
+import io.cairn.contract.LayerEngine;
+import io.cairn.contract.Requirements;
+import io.cairn.contract.fact.Distribution;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Luks;

@@ -1,15 +1,15 @@
 package io.cairn.engine.node;
 
-import io.cairn.engine.Engines;
-import io.cairn.engine.ExportMarker;
-import io.cairn.engine.NotifyMarker;
-import io.cairn.engine.ReleaseMarker;
-import io.cairn.engine.Smart;
-import io.cairn.engine.TimerMarker;
-import io.cairn.engine.TunnelMarker;
-import io.cairn.engine.UpsMarker;
-import io.cairn.engine.fact.Distribution;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.Engines;
+import io.cairn.contract.ExportMarker;
+import io.cairn.contract.NotifyMarker;
+import io.cairn.contract.ReleaseMarker;
+import io.cairn.contract.Smart;
+import io.cairn.contract.TimerMarker;
+import io.cairn.contract.TunnelMarker;
+import io.cairn.contract.UpsMarker;
+import io.cairn.contract.fact.Distribution;
+import io.cairn.contract.fact.Probe;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;

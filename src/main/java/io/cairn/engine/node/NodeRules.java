@@ -1,14 +1,14 @@
 package io.cairn.engine.node;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.Smart;
+import io.cairn.contract.fact.Distribution;
+import io.cairn.contract.fact.Mounts.Mount;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Seen;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.Smart;
-import io.cairn.engine.fact.Distribution;
-import io.cairn.engine.fact.Mounts.Mount;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Seen;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.HostNames;
 import io.cairn.graph.name.NodeName;

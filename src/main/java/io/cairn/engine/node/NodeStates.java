@@ -1,12 +1,12 @@
 package io.cairn.engine.node;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.ReleaseMarker;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.SystemFacts;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.ReleaseMarker;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.SystemFacts;
 import io.cairn.graph.name.NodeName;
 import java.time.Duration;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.cairn.engine.node;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.OmittedLayers;
+import io.cairn.contract.OmittedUser;
+import io.cairn.contract.fact.InstalledUnit;
+import io.cairn.contract.systemd.Units;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.OmittedLayers;
-import io.cairn.engine.OmittedUser;
-import io.cairn.engine.fact.InstalledUnit;
-import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.ComposeApp;
 import io.cairn.graph.Drbd;

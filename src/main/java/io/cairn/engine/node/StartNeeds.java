@@ -1,16 +1,16 @@
 package io.cairn.engine.node;
 
+import io.cairn.contract.Alerting;
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.OmittedLayers;
+import io.cairn.contract.fact.AdminState;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.systemd.Units;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Alerting;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.OmittedLayers;
-import io.cairn.engine.fact.AdminState;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.FileSystem;

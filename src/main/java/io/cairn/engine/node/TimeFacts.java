@@ -1,6 +1,6 @@
 package io.cairn.engine.node;
 
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.shell.Reply;
 import java.time.Duration;
 import java.util.ArrayList;

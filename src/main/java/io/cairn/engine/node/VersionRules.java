@@ -1,11 +1,11 @@
 package io.cairn.engine.node;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Seen;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Seen;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -4,8 +4,8 @@ import static io.cairn.shell.Jackson.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.engine.ClusterEvent;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.ClusterEvent;
+import io.cairn.contract.fact.Probe;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Printable;

@@ -1,11 +1,11 @@
 package io.cairn.engine.notify;
 
+import io.cairn.contract.Health;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Health;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Notify;
 import java.util.ArrayList;

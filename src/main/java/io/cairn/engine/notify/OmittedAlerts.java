@@ -1,10 +1,10 @@
 package io.cairn.engine.notify;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.KeptEntries;
-import io.cairn.engine.OmittedLayers;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.Context;
+import io.cairn.contract.KeptEntries;
+import io.cairn.contract.OmittedLayers;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.cairn.engine.notify;
 
-import io.cairn.engine.NotifyMarker;
-import io.cairn.engine.Smart;
-import io.cairn.engine.TimerMarker;
-import io.cairn.engine.fact.AdminState;
-import io.cairn.engine.fact.FailureSimulation;
-import io.cairn.engine.step.Locks;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.NotifyMarker;
+import io.cairn.contract.Smart;
+import io.cairn.contract.TimerMarker;
+import io.cairn.contract.fact.AdminState;
+import io.cairn.contract.fact.FailureSimulation;
+import io.cairn.contract.step.Locks;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;

@@ -1,14 +1,14 @@
 package io.cairn.engine.notify;
 
-import io.cairn.engine.Alerting;
-import io.cairn.engine.Engines;
-import io.cairn.engine.LayerEngine;
-import io.cairn.engine.fact.DeviceNames;
-import io.cairn.engine.readiness.HealthCheck;
-import io.cairn.engine.readiness.Monitored;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.systemd.MemberUnits;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.Alerting;
+import io.cairn.contract.Engines;
+import io.cairn.contract.LayerEngine;
+import io.cairn.contract.fact.DeviceNames;
+import io.cairn.contract.readiness.HealthCheck;
+import io.cairn.contract.readiness.Monitored;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.systemd.MemberUnits;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;

@@ -1,9 +1,9 @@
 package io.cairn.engine.notify;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.step.Subject;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.step.Subject;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Notify;
 import io.cairn.shell.Script;

@@ -1,14 +1,14 @@
 package io.cairn.engine.pacemaker;
 
-import io.cairn.engine.Engines;
-import io.cairn.engine.KeptEntries;
-import io.cairn.engine.OmittedLayers;
-import io.cairn.engine.fact.InstalledUnit;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.readiness.HealthCheck;
-import io.cairn.engine.readiness.Monitored;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.Engines;
+import io.cairn.contract.KeptEntries;
+import io.cairn.contract.OmittedLayers;
+import io.cairn.contract.fact.InstalledUnit;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.readiness.HealthCheck;
+import io.cairn.contract.readiness.Monitored;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.ExistingLayer;

@@ -1,6 +1,6 @@
 package io.cairn.engine.pacemaker;
 
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.step.ManagedFile;
 
 /** The settings that keep package upgrades from interrupting the cluster. */
 final class AptHooks {

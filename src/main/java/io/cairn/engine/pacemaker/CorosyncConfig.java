@@ -1,8 +1,8 @@
 package io.cairn.engine.pacemaker;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.regex.Pattern;

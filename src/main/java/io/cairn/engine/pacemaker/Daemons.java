@@ -1,15 +1,15 @@
 package io.cairn.engine.pacemaker;
 
-import io.cairn.engine.FencePeer;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.NodeCondition;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.systemd.UnitCommands;
+import io.cairn.contract.FencePeer;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.NodeCondition;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.systemd.UnitCommands;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.contract.Engines;
+import io.cairn.contract.FailbackCheck;
+import io.cairn.contract.KeptEntries;
+import io.cairn.contract.OmittedLayers;
+import io.cairn.contract.fact.AdminState;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Engines;
-import io.cairn.engine.FailbackCheck;
-import io.cairn.engine.KeptEntries;
-import io.cairn.engine.OmittedLayers;
-import io.cairn.engine.fact.AdminState;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;

@@ -1,6 +1,6 @@
 package io.cairn.engine.pacemaker;
 
-import io.cairn.engine.step.Command;
+import io.cairn.contract.step.Command;
 import io.cairn.shell.Shell;
 
 /** The passwords of the fence devices, each in a file of its own on every node. */

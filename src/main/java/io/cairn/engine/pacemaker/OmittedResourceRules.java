@@ -1,14 +1,14 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.OmittedLayers;
+import io.cairn.contract.OmittedUnitReport;
+import io.cairn.contract.OmittedUnitReport.Fault;
+import io.cairn.contract.fact.InstalledUnit;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.OmittedLayers;
-import io.cairn.engine.OmittedUnitReport;
-import io.cairn.engine.OmittedUnitReport.Fault;
-import io.cairn.engine.fact.InstalledUnit;
-import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.cairn.engine.pacemaker;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.KeptEntries;
-import io.cairn.engine.OmittedLayers;
+import io.cairn.contract.Context;
+import io.cairn.contract.KeptEntries;
+import io.cairn.contract.OmittedLayers;
 import io.cairn.graph.Drbd;
 import java.util.Comparator;
 import java.util.List;

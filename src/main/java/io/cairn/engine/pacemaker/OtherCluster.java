@@ -1,10 +1,10 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.name.NodeName;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,11 +1,11 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.DiskState;
+import io.cairn.contract.LayerState;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.DiskState;
-import io.cairn.engine.LayerState;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import java.util.List;

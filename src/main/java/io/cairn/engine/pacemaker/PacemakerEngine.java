@@ -1,13 +1,13 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.Measured;
+import io.cairn.contract.Measured.Measurement;
+import io.cairn.contract.NodeLifecycle;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.Measured;
-import io.cairn.engine.Measured.Measurement;
-import io.cairn.engine.NodeLifecycle;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.FirewallPorts;

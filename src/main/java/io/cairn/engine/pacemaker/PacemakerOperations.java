@@ -1,14 +1,14 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.DiskState;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.OmittedLayers;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.DiskState;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.OmittedLayers;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;

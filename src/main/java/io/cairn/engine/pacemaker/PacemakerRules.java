@@ -1,14 +1,14 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.contract.AdminStates;
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.fact.AdminState;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.diagnostic.Takeover;
-import io.cairn.engine.AdminStates;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.fact.AdminState;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.readiness.Monitored;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.readiness.Monitored;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;

@@ -1,9 +1,9 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.contract.Context;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.cairn.engine.pacemaker;
 
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.systemd.UnitCommands;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.systemd.UnitCommands;
+import io.cairn.contract.systemd.Units;
 import java.util.List;
 
 /** Diskless SBD: a node that hangs or loses quorum is reset by its own watchdog (sbd(8)). */

@@ -1,11 +1,11 @@
 package io.cairn.engine.pacemaker;
 
-import io.cairn.engine.Engines;
-import io.cairn.engine.FencePeer;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.systemd.MemberUnits;
-import io.cairn.engine.systemd.MountHolders;
+import io.cairn.contract.Engines;
+import io.cairn.contract.FencePeer;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.systemd.MemberUnits;
+import io.cairn.contract.systemd.MountHolders;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;

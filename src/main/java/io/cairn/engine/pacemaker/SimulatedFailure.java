@@ -1,8 +1,8 @@
 package io.cairn.engine.pacemaker;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.FailureSimulation;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.FailureSimulation;
+import io.cairn.contract.fact.Probe;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.cairn.engine.pacemaker;
 
-import io.cairn.engine.step.Command;
+import io.cairn.contract.step.Command;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.shell.Script;

@@ -1,15 +1,15 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.DiskState;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.systemd.UnitCommands;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.DiskState;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.systemd.UnitCommands;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.FirewallPorts;

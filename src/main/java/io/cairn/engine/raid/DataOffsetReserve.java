@@ -1,6 +1,6 @@
 package io.cairn.engine.raid;
 
-import io.cairn.engine.step.Guard;
+import io.cairn.contract.step.Guard;
 import io.cairn.graph.storage.RaidLevel;
 import io.cairn.graph.unit.Size;
 import java.math.BigInteger;

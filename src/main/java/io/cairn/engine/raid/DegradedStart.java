@@ -1,13 +1,13 @@
 package io.cairn.engine.raid;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.NodeCondition;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.systemd.UnitCommands;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.NodeCondition;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.systemd.UnitCommands;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.cairn.engine.raid;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.ExistingLayer;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;

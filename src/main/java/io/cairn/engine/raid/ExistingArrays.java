@@ -1,11 +1,11 @@
 package io.cairn.engine.raid;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.ExistingEngine;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.Context;
+import io.cairn.contract.ExistingEngine;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.ExistingLayer;
 import io.cairn.graph.name.DevicePath;

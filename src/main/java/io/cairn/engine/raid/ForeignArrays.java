@@ -1,13 +1,13 @@
 package io.cairn.engine.raid;
 
+import io.cairn.contract.Health;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.fact.BlockDevices.Device;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Health;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.fact.BlockDevices.Device;
-import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import java.util.List;

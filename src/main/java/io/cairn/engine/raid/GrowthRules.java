@@ -1,10 +1,10 @@
 package io.cairn.engine.raid;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.BlockDevices.Device;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.BlockDevices.Device;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.LayerTraits;
 import io.cairn.graph.Neighbors;

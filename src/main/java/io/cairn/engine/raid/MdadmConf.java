@@ -1,6 +1,6 @@
 package io.cairn.engine.raid;
 
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.fact.NodeFacts;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

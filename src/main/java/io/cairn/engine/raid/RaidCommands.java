@@ -1,8 +1,8 @@
 package io.cairn.engine.raid;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package io.cairn.engine.raid;
 
+import io.cairn.contract.BlockProvider;
+import io.cairn.contract.Context;
+import io.cairn.contract.LayerGuide;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.Requirements;
+import io.cairn.contract.fact.DeviceNames;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.BlockProvider;
-import io.cairn.engine.Context;
-import io.cairn.engine.LayerGuide;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.Requirements;
-import io.cairn.engine.fact.DeviceNames;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;

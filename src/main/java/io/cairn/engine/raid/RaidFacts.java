@@ -1,6 +1,6 @@
 package io.cairn.engine.raid;
 
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.shell.Reply;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.cairn.engine.raid;
 
-import io.cairn.engine.step.BlankDevice;
-import io.cairn.engine.step.Guard;
+import io.cairn.contract.step.BlankDevice;
+import io.cairn.contract.step.Guard;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.shell.Shell;
 import java.util.stream.Collectors;

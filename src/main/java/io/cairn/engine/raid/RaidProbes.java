@@ -1,8 +1,8 @@
 package io.cairn.engine.raid;
 
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.step.BlankDevice;
-import io.cairn.engine.step.CreationMarker;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.BlankDevice;
+import io.cairn.contract.step.CreationMarker;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Raid;

@@ -1,11 +1,11 @@
 package io.cairn.engine.raid;
 
+import io.cairn.contract.Activity;
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.LayerState.Sync;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Activity;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.LayerState.Sync;
 import io.cairn.graph.Raid;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;

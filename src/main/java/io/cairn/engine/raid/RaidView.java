@@ -1,10 +1,10 @@
 package io.cairn.engine.raid;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.BlockDevices.Device;
-import io.cairn.engine.fact.DeviceNames;
-import io.cairn.engine.step.BlankDevice;
-import io.cairn.engine.step.Guard;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.BlockDevices.Device;
+import io.cairn.contract.fact.DeviceNames;
+import io.cairn.contract.step.BlankDevice;
+import io.cairn.contract.step.Guard;
 import io.cairn.graph.Below;
 import io.cairn.graph.Raid;
 import io.cairn.graph.name.ArrayName;

@@ -1,15 +1,15 @@
 package io.cairn.engine.raid;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.step.BlankDevice;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.LayerCondition;
-import io.cairn.engine.step.NodeCondition;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.BlankDevice;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.LayerCondition;
+import io.cairn.contract.step.NodeCondition;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.Raid;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.RaidLevel;

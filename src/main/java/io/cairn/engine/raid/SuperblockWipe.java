@@ -1,10 +1,10 @@
 package io.cairn.engine.raid;
 
-import io.cairn.engine.step.BlankDevice;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.CreationMarker;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.step.BlankDevice;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.CreationMarker;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.Step;
 import java.util.ArrayList;
 import java.util.List;
 

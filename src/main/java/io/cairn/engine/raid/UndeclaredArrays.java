@@ -1,10 +1,10 @@
 package io.cairn.engine.raid;
 
+import io.cairn.contract.UndeclaredLayer;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.UndeclaredLayer;
-import io.cairn.engine.fact.NodeFacts;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Optional;

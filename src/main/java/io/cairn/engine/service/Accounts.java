@@ -1,10 +1,10 @@
 package io.cairn.engine.service;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.NodeCondition;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.NodeCondition;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;

@@ -1,9 +1,9 @@
 package io.cairn.engine.service;
 
+import io.cairn.contract.Alerting.Alert;
+import io.cairn.contract.Alerting.Notice;
+import io.cairn.contract.FailbackCheck;
 import io.cairn.diagnostic.Code;
-import io.cairn.engine.Alerting.Alert;
-import io.cairn.engine.Alerting.Notice;
-import io.cairn.engine.FailbackCheck;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;

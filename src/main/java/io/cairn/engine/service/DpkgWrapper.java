@@ -1,12 +1,12 @@
 package io.cairn.engine.service;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.AptCommands;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.NodeCondition;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.AptCommands;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.NodeCondition;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;

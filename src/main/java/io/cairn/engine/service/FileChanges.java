@@ -1,8 +1,8 @@
 package io.cairn.engine.service;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.files.FileFacts;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.files.FileFacts;
 import io.cairn.graph.Service;
 import io.cairn.graph.ServiceFile;
 import io.cairn.shell.Reply;

@@ -1,11 +1,11 @@
 package io.cairn.engine.service;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.files.FileFacts;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.files.FileFacts;
 import io.cairn.graph.Service;
 import io.cairn.graph.ServiceFile;
 import io.cairn.graph.name.NodeName;

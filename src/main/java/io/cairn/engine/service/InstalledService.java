@@ -1,8 +1,8 @@
 package io.cairn.engine.service;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;

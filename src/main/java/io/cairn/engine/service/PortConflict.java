@@ -1,12 +1,12 @@
 package io.cairn.engine.service;
 
+import io.cairn.contract.Alerting;
+import io.cairn.contract.Context;
+import io.cairn.contract.FailbackCheck;
+import io.cairn.contract.systemd.Units;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Alerting;
-import io.cairn.engine.Context;
-import io.cairn.engine.FailbackCheck;
-import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Service;

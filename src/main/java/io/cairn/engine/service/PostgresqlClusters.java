@@ -1,10 +1,10 @@
 package io.cairn.engine.service;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.readiness.ReadyState;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.readiness.ReadyState;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;

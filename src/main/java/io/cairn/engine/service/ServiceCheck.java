@@ -1,8 +1,8 @@
 package io.cairn.engine.service;
 
-import io.cairn.engine.files.SecretRecord;
-import io.cairn.engine.readiness.ReadinessProbe;
-import io.cairn.engine.systemd.MemberUnits;
+import io.cairn.contract.files.SecretRecord;
+import io.cairn.contract.readiness.ReadinessProbe;
+import io.cairn.contract.systemd.MemberUnits;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;

@@ -1,7 +1,7 @@
 package io.cairn.engine.service;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.readiness.ReadyState;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.readiness.ReadyState;
 import io.cairn.graph.Service;
 import io.cairn.shell.Reply;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.cairn.engine.service;
 
-import io.cairn.engine.LayerGuide;
-import io.cairn.engine.LayerSizes;
+import io.cairn.contract.LayerGuide;
+import io.cairn.contract.LayerSizes;
 import io.cairn.graph.Below;
 import io.cairn.graph.Service;
 import io.cairn.graph.name.LayerName;

@@ -1,10 +1,10 @@
 package io.cairn.engine.service;
 
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.readiness.ReadinessProbe;
-import io.cairn.engine.readiness.ReadyState;
-import io.cairn.engine.systemd.MemberUnits;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.readiness.ReadinessProbe;
+import io.cairn.contract.readiness.ReadyState;
+import io.cairn.contract.systemd.MemberUnits;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Service;

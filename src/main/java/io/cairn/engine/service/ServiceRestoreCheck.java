@@ -1,11 +1,11 @@
 package io.cairn.engine.service;
 
-import io.cairn.engine.RestoreCheck;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.readiness.ReadinessProbe;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.systemd.MemberUnits;
+import io.cairn.contract.RestoreCheck;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.readiness.ReadinessProbe;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.systemd.MemberUnits;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;

@@ -1,8 +1,8 @@
 package io.cairn.engine.timer;
 
-import io.cairn.engine.TimerMarker;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.TimerMarker;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
 import io.cairn.graph.Timer;
 import io.cairn.shell.Reply;
 import java.util.List;

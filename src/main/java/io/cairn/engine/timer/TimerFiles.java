@@ -1,9 +1,9 @@
 package io.cairn.engine.timer;
 
-import io.cairn.engine.TimerMarker;
-import io.cairn.engine.fact.AdminState;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.TimerMarker;
+import io.cairn.contract.fact.AdminState;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystem;

@@ -1,11 +1,11 @@
 package io.cairn.engine.ups;
 
-import io.cairn.engine.UpsMarker;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.SecretFile;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.UpsMarker;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.SecretFile;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Ups;
 import io.cairn.graph.name.NodeName;

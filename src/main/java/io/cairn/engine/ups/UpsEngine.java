@@ -1,13 +1,13 @@
 package io.cairn.engine.ups;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.Engine;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.UpsMarker;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.Engine;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.UpsMarker;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.PortPurpose;

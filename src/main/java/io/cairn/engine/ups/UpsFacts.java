@@ -1,8 +1,8 @@
 package io.cairn.engine.ups;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.shell.Reply;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;

@@ -1,15 +1,15 @@
 package io.cairn.engine.ups;
 
-import io.cairn.engine.UpsMarker;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.NodeCondition;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.step.Subject;
-import io.cairn.engine.systemd.UnitCommands;
+import io.cairn.contract.UpsMarker;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.NodeCondition;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.step.Subject;
+import io.cairn.contract.systemd.UnitCommands;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 import java.util.List;

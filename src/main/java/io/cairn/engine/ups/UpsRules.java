@@ -1,12 +1,12 @@
 package io.cairn.engine.ups;
 
+import io.cairn.contract.Health;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.UpsMarker;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Health;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.UpsMarker;
-import io.cairn.engine.fact.NodeFacts;
 import java.util.List;
 import java.util.Optional;
 

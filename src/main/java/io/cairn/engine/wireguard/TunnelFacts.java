@@ -1,8 +1,8 @@
 package io.cairn.engine.wireguard;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;
 import io.cairn.shell.Shell;

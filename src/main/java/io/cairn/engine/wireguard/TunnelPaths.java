@@ -1,6 +1,6 @@
 package io.cairn.engine.wireguard;
 
-import io.cairn.engine.TunnelMarker;
+import io.cairn.contract.TunnelMarker;
 import io.cairn.graph.net.InterfaceName;
 import io.cairn.shell.Script;
 

@@ -1,11 +1,11 @@
 package io.cairn.engine.wireguard;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.NodeState;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.NodeState;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

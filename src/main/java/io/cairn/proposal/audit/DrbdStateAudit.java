@@ -1,9 +1,9 @@
 package io.cairn.proposal.audit;
 
+import io.cairn.contract.ConnectionState;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.ConnectionState;
 import io.cairn.engine.drbd.state.ProcDrbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.proposal.foreign.DrbdConf;

@@ -1,9 +1,9 @@
 package io.cairn.proposal.audit;
 
+import io.cairn.contract.fact.BlockDevices;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.lvm.state.EffectiveSettings;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.graph.unit.Size;

@@ -1,7 +1,7 @@
 package io.cairn.proposal.foreign;
 
+import io.cairn.contract.fact.BlockDevices;
 import io.cairn.engine.drbd.state.ProcDrbd;
-import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.Pv;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package io.cairn.proposal.foreign;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.Engine;
+import io.cairn.contract.Context;
+import io.cairn.contract.Engine;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.drbd.state.DrbdFacts;
-import io.cairn.engine.fact.Probe;
 import io.cairn.engine.lvm.LvmEngine;
 import io.cairn.engine.network.NicAddress;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;

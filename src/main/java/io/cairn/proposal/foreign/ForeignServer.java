@@ -1,8 +1,8 @@
 package io.cairn.proposal.foreign;
 
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.drbd.state.ProcDrbd;
-import io.cairn.engine.fact.NodeFacts;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.pacemaker.CibElement;

@@ -1,6 +1,6 @@
 package io.cairn.view.diagram;
 
-import io.cairn.engine.LayerState;
+import io.cairn.contract.LayerState;
 import io.cairn.graph.Below;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;

@@ -1,15 +1,15 @@
 package io.cairn.view.explain;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.DiskState;
+import io.cairn.contract.Engines;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.Measured;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.UnansweredProbes;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.DiskState;
-import io.cairn.engine.Engines;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.Measured;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.UnansweredProbes;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;

@@ -1,6 +1,6 @@
 package io.cairn.view.explain;
 
-import io.cairn.engine.Health;
+import io.cairn.contract.Health;
 import io.cairn.graph.Layer;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.cairn.view.explain;
 
-import io.cairn.engine.Engines;
-import io.cairn.engine.LayerGuide;
-import io.cairn.engine.LayerGuide.Use;
-import io.cairn.engine.LayerSizes;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Engines;
+import io.cairn.contract.LayerGuide;
+import io.cairn.contract.LayerGuide.Use;
+import io.cairn.contract.LayerSizes;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.KnownSizes;

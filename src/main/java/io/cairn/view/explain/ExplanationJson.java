@@ -2,7 +2,7 @@ package io.cairn.view.explain;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.cairn.engine.LayerGuide.Use;
+import io.cairn.contract.LayerGuide.Use;
 import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;

@@ -1,8 +1,8 @@
 package io.cairn.view.explain;
 
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerGuide.Use;
-import io.cairn.engine.LayerState;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerGuide.Use;
+import io.cairn.contract.LayerState;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.view.LayerWords;

@@ -1,6 +1,6 @@
 package io.cairn.view.explain;
 
-import io.cairn.engine.LayerGuide;
+import io.cairn.contract.LayerGuide;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.GlusterVolume;

@@ -1,6 +1,6 @@
 package io.cairn.view.explain;
 
-import io.cairn.engine.Health;
+import io.cairn.contract.Health;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;

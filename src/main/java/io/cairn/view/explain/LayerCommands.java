@@ -1,9 +1,9 @@
 package io.cairn.view.explain;
 
-import io.cairn.engine.Engines;
-import io.cairn.engine.LayerGuide.Use;
-import io.cairn.engine.Workload;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.Engines;
+import io.cairn.contract.LayerGuide.Use;
+import io.cairn.contract.Workload;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Application;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;

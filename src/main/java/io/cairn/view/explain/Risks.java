@@ -1,7 +1,7 @@
 package io.cairn.view.explain;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.Engines;
+import io.cairn.contract.Context;
+import io.cairn.contract.Engines;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.GlusterVolume;

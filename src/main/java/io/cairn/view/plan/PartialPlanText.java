@@ -1,7 +1,7 @@
 package io.cairn.view.plan;
 
-import io.cairn.engine.step.Step;
-import io.cairn.engine.step.Subject;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.step.Subject;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Plural;

@@ -1,11 +1,11 @@
 package io.cairn.view.plan;
 
-import io.cairn.engine.step.Action;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.step.Action;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.Step;
 import io.cairn.plan.Plan;
 import io.cairn.view.terminal.Color;
 import io.cairn.view.terminal.Prose;

@@ -1,8 +1,8 @@
 package io.cairn.view.plan;
 
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.plan.Plan;
 import java.util.function.Predicate;
 

@@ -1,9 +1,9 @@
 package io.cairn.view.plan;
 
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.step.Subject;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.step.Subject;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;

@@ -1,6 +1,6 @@
 package io.cairn.view.plan;
 
-import io.cairn.engine.step.Step;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.name.NodeName;
 import io.cairn.run.RunEvent;
 import io.cairn.run.StepResult;

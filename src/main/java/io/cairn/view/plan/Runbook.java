@@ -1,10 +1,10 @@
 package io.cairn.view.plan;
 
-import io.cairn.engine.step.Action;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.step.Action;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.SshTarget;

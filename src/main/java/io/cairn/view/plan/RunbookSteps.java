@@ -1,6 +1,6 @@
 package io.cairn.view.plan;
 
-import io.cairn.engine.step.Step;
+import io.cairn.contract.step.Step;
 import io.cairn.plan.Plan;
 import java.util.ArrayList;
 import java.util.HashSet;

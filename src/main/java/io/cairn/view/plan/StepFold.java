@@ -1,9 +1,9 @@
 package io.cairn.view.plan;
 
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.step.Subject;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.step.Subject;
 import io.cairn.graph.name.NodeName;
 import io.cairn.view.terminal.Prose;
 import java.util.LinkedHashMap;

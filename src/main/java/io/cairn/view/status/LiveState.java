@@ -1,6 +1,6 @@
 package io.cairn.view.status;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.graph.KnownSizes;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;

@@ -1,11 +1,11 @@
 package io.cairn.view.status;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.Measured.Measurement;
+import io.cairn.contract.UnansweredProbes;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.Measured.Measurement;
-import io.cairn.engine.UnansweredProbes;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;

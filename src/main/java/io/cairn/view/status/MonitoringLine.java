@@ -1,9 +1,9 @@
 package io.cairn.view.status;
 
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.fact.Observed.NodeSurvey;
 import io.cairn.diagnostic.Finding.Severity;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.fact.Observed.NodeSurvey;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.stream.Collectors;

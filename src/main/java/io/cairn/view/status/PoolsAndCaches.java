@@ -1,6 +1,6 @@
 package io.cairn.view.status;
 
-import io.cairn.engine.LayerState;
+import io.cairn.contract.LayerState;
 import io.cairn.graph.Layer;
 import io.cairn.graph.ThinPool;
 import io.cairn.view.LayerWords;

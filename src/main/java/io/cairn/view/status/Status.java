@@ -1,15 +1,15 @@
 package io.cairn.view.status;
 
+import io.cairn.contract.AdminStates;
+import io.cairn.contract.Context;
+import io.cairn.contract.Engine;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.UnansweredProbes;
+import io.cairn.contract.fact.Observed;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.AdminStates;
-import io.cairn.engine.Context;
-import io.cairn.engine.Engine;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.UnansweredProbes;
-import io.cairn.engine.fact.Observed;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;

@@ -2,9 +2,9 @@ package io.cairn.view.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.fact.Observed.NodeSurvey;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.fact.Observed.NodeSurvey;
 import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;

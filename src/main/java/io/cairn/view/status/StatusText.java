@@ -1,10 +1,10 @@
 package io.cairn.view.status;
 
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.fact.Observed.NodeSurvey;
-import io.cairn.engine.fact.SystemFacts;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.fact.Observed.NodeSurvey;
+import io.cairn.contract.fact.SystemFacts;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.view.FindingText;

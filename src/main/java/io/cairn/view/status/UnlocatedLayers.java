@@ -1,7 +1,7 @@
 package io.cairn.view.status;
 
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Mobility;
 import io.cairn.graph.Timer;

@@ -1,11 +1,11 @@
 package io.cairn.view.status;
 
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.LayerState.Sync;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding.Severity;
 import io.cairn.diagnostic.Takeover;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.LayerState.Sync;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.view.LockHolderText;

@@ -1,6 +1,6 @@
 package io.cairn.view.terminal;
 
-import io.cairn.engine.Health;
+import io.cairn.contract.Health;
 
 /** The character set that renderers draw with. */
 public enum Glyphs {

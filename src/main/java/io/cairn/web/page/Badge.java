@@ -1,6 +1,6 @@
 package io.cairn.web.page;
 
-import io.cairn.engine.Health;
+import io.cairn.contract.Health;
 import io.cairn.view.format.Json;
 import io.cairn.view.status.Verdict;
 import io.cairn.view.terminal.Glyphs;

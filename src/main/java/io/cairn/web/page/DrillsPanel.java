@@ -1,7 +1,7 @@
 package io.cairn.web.page;
 
 import io.cairn.app.file.DrillReportFiles;
-import io.cairn.engine.Health;
+import io.cairn.contract.Health;
 import io.cairn.graph.Sha256;
 import io.cairn.graph.unit.Plural;
 import io.cairn.view.drill.DrillReport;

@@ -1,8 +1,8 @@
 package io.cairn.web.page;
 
 import io.cairn.app.ManageAlerts;
-import io.cairn.engine.ClusterEvent;
-import io.cairn.engine.Health;
+import io.cairn.contract.ClusterEvent;
+import io.cairn.contract.Health;
 import io.cairn.graph.name.NodeName;
 import io.cairn.view.EventsView;
 import java.util.List;

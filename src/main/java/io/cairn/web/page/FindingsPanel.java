@@ -1,7 +1,7 @@
 package io.cairn.web.page;
 
+import io.cairn.contract.Health;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Health;
 import io.cairn.view.FindingText;
 import io.cairn.view.format.Json;
 import io.cairn.view.status.Status;

@@ -1,8 +1,8 @@
 package io.cairn.web.page;
 
 import io.cairn.app.InspectCluster;
-import io.cairn.engine.Engines;
-import io.cairn.engine.LayerGuide.Use;
+import io.cairn.contract.Engines;
+import io.cairn.contract.LayerGuide.Use;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.view.explain.Explanation;

@@ -1,7 +1,7 @@
 package io.cairn.web.page;
 
-import io.cairn.engine.Health;
-import io.cairn.engine.NodeState;
+import io.cairn.contract.Health;
+import io.cairn.contract.NodeState;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.node.Node;
 import io.cairn.shell.Printable;

@@ -3,7 +3,7 @@ package io.cairn.web.page;
 import io.cairn.app.WatchCluster;
 import io.cairn.app.change.ChangeChoices;
 import io.cairn.app.file.DrillReportFiles;
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.plan.Selection;
 import io.cairn.view.explain.Risks;
 import io.cairn.view.status.LiveState;

@@ -1,9 +1,9 @@
 package io.cairn.web.page;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.step.Subject;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.step.Subject;
 import io.cairn.plan.Planner;
 import io.cairn.view.format.Json;
 import io.cairn.view.plan.PlanText;

@@ -1,6 +1,6 @@
 package io.cairn.web.page;
 
-import io.cairn.engine.LayerState;
+import io.cairn.contract.LayerState;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.LayerName;
 import io.cairn.view.diagram.DiagramSvg;

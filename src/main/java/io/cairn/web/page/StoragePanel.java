@@ -1,11 +1,11 @@
 package io.cairn.web.page;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.Measured;
+import io.cairn.contract.UnansweredProbes;
 import io.cairn.diagnostic.Code;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.Measured;
-import io.cairn.engine.UnansweredProbes;
 import io.cairn.view.status.Status;
 import io.cairn.view.status.Verdict;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.cairn.web.page;
 
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
 import io.cairn.graph.name.NodeName;
 import io.cairn.view.FindingText;
 import io.cairn.view.status.Differences;

@@ -1,6 +1,6 @@
 package io.cairn.web.page;
 
-import io.cairn.engine.Health;
+import io.cairn.contract.Health;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Plural;
 import io.cairn.view.explain.Consequence;

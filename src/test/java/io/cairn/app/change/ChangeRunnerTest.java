@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.cairn.app.change.ChangeState.Line;
 import io.cairn.app.change.ChangeState.Phase;
 import io.cairn.app.port.UserException;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.sim.SimulatedPair;

@@ -2,8 +2,8 @@ package io.cairn.engine.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.Stack;
+import io.cairn.contract.Context;
+import io.cairn.contract.Stack;
 import io.cairn.engine.pacemaker.PacemakerEngine;
 import io.cairn.engine.service.ServiceEngine;
 import io.cairn.graph.Vip;

@@ -2,8 +2,8 @@ package io.cairn.engine.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.FakePrograms;
-import io.cairn.engine.Stack;
+import io.cairn.contract.FakePrograms;
+import io.cairn.contract.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;

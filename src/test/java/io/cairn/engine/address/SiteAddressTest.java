@@ -2,9 +2,9 @@ package io.cairn.engine.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Engine;
+import io.cairn.contract.Stack;
 import io.cairn.drill.ServiceClient;
-import io.cairn.engine.Engine;
-import io.cairn.engine.Stack;
 import io.cairn.engine.service.ServiceEngine;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Vip;

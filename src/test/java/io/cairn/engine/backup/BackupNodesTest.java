@@ -2,16 +2,16 @@ package io.cairn.engine.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.Stack;
+import io.cairn.contract.StoredBackup;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.Stack;
-import io.cairn.engine.StoredBackup;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.lvm.LvmEngine;
 import io.cairn.engine.machine.VmEngine;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;

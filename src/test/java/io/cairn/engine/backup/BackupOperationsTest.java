@@ -3,7 +3,7 @@ package io.cairn.engine.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.cairn.engine.StoredBackup;
+import io.cairn.contract.StoredBackup;
 import org.junit.jupiter.api.Test;
 
 class BackupOperationsTest {

@@ -3,10 +3,10 @@ package io.cairn.engine.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.Stack;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import java.time.Duration;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.cairn.engine.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.FakePrograms;
-import io.cairn.engine.Stack;
+import io.cairn.contract.FakePrograms;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Command;
 import io.cairn.engine.filesystem.FileSystemEngine;
-import io.cairn.engine.step.Command;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Collectors;

@@ -2,7 +2,7 @@ package io.cairn.engine.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Stack;
+import io.cairn.contract.Stack;
 import io.cairn.graph.ComposeApp;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

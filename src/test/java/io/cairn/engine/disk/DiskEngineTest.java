@@ -3,8 +3,8 @@ package io.cairn.engine.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
+import io.cairn.contract.Stack;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Stack;
 import io.cairn.shell.Reply;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.cairn.engine.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.step.Command;
+import io.cairn.contract.step.Command;
 import io.cairn.graph.Below;
 import io.cairn.graph.Partition;
 import io.cairn.graph.name.DevicePath;

@@ -3,9 +3,9 @@ package io.cairn.engine.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Stack;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;
 import java.util.ArrayList;

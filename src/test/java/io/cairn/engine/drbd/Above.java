@@ -1,12 +1,12 @@
 package io.cairn.engine.drbd;
 
-import io.cairn.engine.BlockConsumer;
-import io.cairn.engine.Context;
-import io.cairn.engine.FakeLayerEngine;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.Shrinking;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.BlockConsumer;
+import io.cairn.contract.Context;
+import io.cairn.contract.FakeLayerEngine;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.Shrinking;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;

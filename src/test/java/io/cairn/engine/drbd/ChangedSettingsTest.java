@@ -2,7 +2,7 @@ package io.cairn.engine.drbd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Stack;
+import io.cairn.contract.Stack;
 import org.junit.jupiter.api.Test;
 
 /** What a resource's file says is in force only when DRBD was told. */

@@ -1,10 +1,10 @@
 package io.cairn.engine.drbd;
 
-import io.cairn.engine.Stack;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.drbd.state.DrbdFacts;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.Step;
 import io.cairn.shell.Reply;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -2,9 +2,9 @@ package io.cairn.engine.drbd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.FakePrograms;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.Stack;
+import io.cairn.contract.FakePrograms;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.Stack;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;

@@ -5,12 +5,12 @@ import static io.cairn.engine.export.FileServer.HOME;
 import static io.cairn.engine.export.FileServer.LUN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.Stack;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;

@@ -5,8 +5,8 @@ import static io.cairn.engine.export.FileServer.HOME;
 import static io.cairn.engine.export.FileServer.LUN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.LoopbackServer;
-import io.cairn.engine.ScratchRoot;
+import io.cairn.contract.LoopbackServer;
+import io.cairn.contract.ScratchRoot;
 import io.cairn.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.cairn.engine.export;
 
-import io.cairn.engine.Stack;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.address.AddressEngine;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.lvm.LvmEngine;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

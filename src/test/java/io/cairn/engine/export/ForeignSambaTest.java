@@ -2,7 +2,7 @@ package io.cairn.engine.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.ScratchRoot;
+import io.cairn.contract.ScratchRoot;
 import io.cairn.graph.Cluster;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,11 @@ package io.cairn.engine.filesystem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.step.Step;
 import io.cairn.plan.Planner;
 import io.cairn.survey.EditedCase;
 import java.io.IOException;

@@ -2,12 +2,12 @@ package io.cairn.engine.filesystem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Stack;
 import io.cairn.engine.raid.ExistingArrays;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
 import java.util.List;

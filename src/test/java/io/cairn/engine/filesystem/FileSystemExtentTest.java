@@ -2,8 +2,8 @@ package io.cairn.engine.filesystem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Stack;
-import io.cairn.engine.step.Guard;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Guard;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.unit.Size;

@@ -3,10 +3,10 @@ package io.cairn.engine.filesystem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
-import io.cairn.engine.Stack;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Stack;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 import java.util.List;

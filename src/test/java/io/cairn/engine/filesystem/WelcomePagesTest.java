@@ -2,8 +2,8 @@ package io.cairn.engine.filesystem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.ScratchRoot;
-import io.cairn.engine.Stack;
+import io.cairn.contract.ScratchRoot;
+import io.cairn.contract.Stack;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import java.nio.file.Path;

@@ -2,15 +2,15 @@ package io.cairn.engine.firewall;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.FakePrograms;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.FakePrograms;
-import io.cairn.engine.Stack;
 import io.cairn.engine.address.AddressEngine;
 import io.cairn.engine.service.ServiceEngine;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

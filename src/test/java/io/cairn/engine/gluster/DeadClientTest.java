@@ -2,11 +2,11 @@ package io.cairn.engine.gluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.FakePrograms;
-import io.cairn.engine.Health;
-import io.cairn.engine.Stack;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.FakePrograms;
+import io.cairn.contract.Health;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.GlusterMount;
 import java.io.IOException;
 import java.nio.file.Files;

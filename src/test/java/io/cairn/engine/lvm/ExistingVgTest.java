@@ -3,14 +3,14 @@ package io.cairn.engine.lvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.Stack;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.raid.RaidEngine;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.util.List;

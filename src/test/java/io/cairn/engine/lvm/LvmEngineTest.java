@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.cairn.Golden;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.Stack;
 import io.cairn.engine.lvm.state.LvmFacts;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;

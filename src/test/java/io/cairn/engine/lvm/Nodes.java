@@ -1,6 +1,6 @@
 package io.cairn.engine.lvm;
 
-import io.cairn.engine.Stack;
+import io.cairn.contract.Stack;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.LvmPaths;
 import io.cairn.shell.Reply;

@@ -3,7 +3,7 @@ package io.cairn.engine.lvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
-import io.cairn.engine.step.Locks;
+import io.cairn.contract.step.Locks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.cairn.engine.lxc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.FakePrograms;
-import io.cairn.engine.Stack;
-import io.cairn.engine.snapshot.SnapshotName;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.FakePrograms;
+import io.cairn.contract.Stack;
+import io.cairn.contract.snapshot.SnapshotName;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;

@@ -2,12 +2,12 @@ package io.cairn.engine.lxc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.FakePrograms;
+import io.cairn.contract.Stack;
+import io.cairn.contract.Unprivileged;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.FakePrograms;
-import io.cairn.engine.Stack;
-import io.cairn.engine.Unprivileged;
 import io.cairn.engine.filesystem.FileSystemEngine;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.cairn.engine.lxc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Stack;
-import io.cairn.engine.Unprivileged;
-import io.cairn.engine.step.Command;
+import io.cairn.contract.Stack;
+import io.cairn.contract.Unprivileged;
+import io.cairn.contract.step.Command;
 import io.cairn.graph.Lxc;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -2,12 +2,12 @@ package io.cairn.engine.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.FakePrograms;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.Stack;
-import io.cairn.engine.Unprivileged;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.FakePrograms;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.Stack;
+import io.cairn.contract.Unprivileged;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;

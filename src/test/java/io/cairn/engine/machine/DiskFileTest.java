@@ -2,13 +2,13 @@ package io.cairn.engine.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Stack;
+import io.cairn.contract.Unprivileged;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Stack;
-import io.cairn.engine.Unprivileged;
-import io.cairn.engine.fact.Probe;
 import io.cairn.engine.filesystem.FileSystemEngine;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;
 import java.nio.file.Path;

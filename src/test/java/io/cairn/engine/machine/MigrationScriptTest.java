@@ -2,8 +2,8 @@ package io.cairn.engine.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.FakePrograms;
-import io.cairn.engine.Stack;
+import io.cairn.contract.FakePrograms;
+import io.cairn.contract.Stack;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;

@@ -2,7 +2,7 @@ package io.cairn.engine.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Stack;
+import io.cairn.contract.Stack;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.MacAddress;
 import io.cairn.graph.VirtualMachine;

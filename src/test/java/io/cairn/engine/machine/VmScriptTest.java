@@ -2,10 +2,10 @@ package io.cairn.engine.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.FakePrograms;
-import io.cairn.engine.Stack;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.FakePrograms;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.VirtualMachine;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.cairn.engine.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Stack;
+import io.cairn.contract.Unprivileged;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Stack;
-import io.cairn.engine.Unprivileged;
 import io.cairn.graph.name.NodeName;
 import java.nio.file.Path;
 import java.util.List;

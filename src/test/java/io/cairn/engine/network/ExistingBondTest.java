@@ -3,8 +3,8 @@ package io.cairn.engine.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
-import io.cairn.engine.Health;
-import io.cairn.engine.Stack;
+import io.cairn.contract.Health;
+import io.cairn.contract.Stack;
 import io.cairn.engine.network.MtuTest.Tool;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -3,12 +3,12 @@ package io.cairn.engine.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
-import io.cairn.engine.Stack;
-import io.cairn.engine.Stack.NodeFactsBuilder;
+import io.cairn.contract.Stack;
+import io.cairn.contract.Stack.NodeFactsBuilder;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.network.ifupdown.Ifupdown;
 import io.cairn.engine.network.networkd.Networkd;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.Step;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

@@ -3,11 +3,11 @@ package io.cairn.engine.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
-import io.cairn.engine.Stack;
-import io.cairn.engine.Stack.NodeFactsBuilder;
+import io.cairn.contract.Stack;
+import io.cairn.contract.Stack.NodeFactsBuilder;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.network.netplan.Netplan;
 import io.cairn.engine.network.netplan.NetplanFile;
-import io.cairn.engine.step.Step;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

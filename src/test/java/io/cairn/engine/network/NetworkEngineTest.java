@@ -2,15 +2,15 @@ package io.cairn.engine.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Stack;
-import io.cairn.engine.Stack.NodeFactsBuilder;
+import io.cairn.contract.Stack;
+import io.cairn.contract.Stack.NodeFactsBuilder;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.NodeCondition;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.network.change.NetworkRollback;
 import io.cairn.engine.network.ifupdown.Ifupdown;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.NodeCondition;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package io.cairn.engine.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.engine.network.change.NetworkRollback;
 import io.cairn.engine.network.change.NodeChange;
 import io.cairn.engine.network.ifupdown.Ifupdown;
-import io.cairn.engine.step.ManagedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

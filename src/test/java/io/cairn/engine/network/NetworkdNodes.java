@@ -1,10 +1,10 @@
 package io.cairn.engine.network;
 
-import io.cairn.engine.Stack;
-import io.cairn.engine.Stack.NodeFactsBuilder;
+import io.cairn.contract.Stack;
+import io.cairn.contract.Stack.NodeFactsBuilder;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.network.change.NetworkRollback;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Step;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

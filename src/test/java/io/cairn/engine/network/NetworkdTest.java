@@ -3,9 +3,9 @@ package io.cairn.engine.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
-import io.cairn.engine.Stack;
-import io.cairn.engine.Stack.NodeFactsBuilder;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Stack;
+import io.cairn.contract.Stack.NodeFactsBuilder;
+import io.cairn.contract.step.Step;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,14 +2,14 @@ package io.cairn.engine.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Health;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.Stack;
-import io.cairn.engine.Stack.NodeFactsBuilder;
+import io.cairn.contract.Health;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.Stack;
+import io.cairn.contract.Stack.NodeFactsBuilder;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.network.MtuTest.Tool;
 import io.cairn.engine.network.networkd.Networkd;
 import io.cairn.engine.network.networkd.NetworkdWait;
-import io.cairn.engine.step.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,8 +2,8 @@ package io.cairn.engine.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Stack;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.Stack;
+import io.cairn.contract.fact.Probe;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
-import io.cairn.engine.Stack;
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;

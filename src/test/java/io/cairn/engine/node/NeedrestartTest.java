@@ -2,9 +2,9 @@ package io.cairn.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Stack;
-import io.cairn.engine.Unprivileged;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Stack;
+import io.cairn.contract.Unprivileged;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.name.NodeName;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.cairn.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.step.AptCommands;
+import io.cairn.contract.step.AptCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;

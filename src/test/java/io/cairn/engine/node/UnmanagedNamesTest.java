@@ -2,13 +2,13 @@ package io.cairn.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.Stack;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.Step;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,9 +1,9 @@
 package io.cairn.engine.notify;
 
 import io.cairn.app.session.AllEngines;
-import io.cairn.engine.ScratchRoot;
-import io.cairn.engine.Stack;
-import io.cairn.engine.step.Command;
+import io.cairn.contract.ScratchRoot;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Command;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;

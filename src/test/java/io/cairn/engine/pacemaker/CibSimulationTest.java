@@ -2,7 +2,7 @@ package io.cairn.engine.pacemaker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.ScratchRoot;
+import io.cairn.contract.ScratchRoot;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

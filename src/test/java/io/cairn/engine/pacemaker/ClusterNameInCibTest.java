@@ -2,7 +2,7 @@ package io.cairn.engine.pacemaker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.ScratchRoot;
+import io.cairn.contract.ScratchRoot;
 import io.cairn.shell.Script;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

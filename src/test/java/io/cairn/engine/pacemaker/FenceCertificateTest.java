@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.cairn.engine.Stack;
+import io.cairn.contract.Stack;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;
 import java.net.InetAddress;

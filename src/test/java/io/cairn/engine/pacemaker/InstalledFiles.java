@@ -1,6 +1,6 @@
 package io.cairn.engine.pacemaker;
 
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import java.util.List;
 

@@ -2,10 +2,10 @@ package io.cairn.engine.pacemaker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Health;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.Stack;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Health;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.Stack;
 import io.cairn.engine.machine.VmEngine;
 import io.cairn.handover.HandOverEngine;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.cairn.engine.pacemaker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.ScratchRoot;
+import io.cairn.contract.fact.Observed;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.ScratchRoot;
-import io.cairn.engine.fact.Observed;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Planner;
 import io.cairn.survey.EditedCase;

@@ -2,10 +2,10 @@ package io.cairn.engine.raid;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.Stack;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.Stack;
 import io.cairn.shell.Reply;
 import java.util.List;
 import org.junit.jupiter.api.Test;

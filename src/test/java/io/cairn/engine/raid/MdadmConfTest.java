@@ -9,8 +9,8 @@ import static io.cairn.engine.raid.RaidEngineTest.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
-import io.cairn.engine.Stack;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Step;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

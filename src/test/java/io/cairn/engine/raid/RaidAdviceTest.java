@@ -3,9 +3,9 @@ package io.cairn.engine.raid;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
 
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Effect;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Stack;
-import io.cairn.engine.step.Effect;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

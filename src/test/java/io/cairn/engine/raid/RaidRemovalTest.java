@@ -7,8 +7,8 @@ import static io.cairn.engine.raid.RaidEngineTest.halfWiped;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
-import io.cairn.engine.ScratchRoot;
-import io.cairn.engine.Stack;
+import io.cairn.contract.ScratchRoot;
+import io.cairn.contract.Stack;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

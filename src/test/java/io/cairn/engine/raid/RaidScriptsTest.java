@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;

@@ -2,13 +2,13 @@ package io.cairn.engine.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.ScratchRoot;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.ScratchRoot;
-import io.cairn.engine.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.node.NodeEngine;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Service;
 import io.cairn.plan.Plan;
 import java.nio.file.Path;

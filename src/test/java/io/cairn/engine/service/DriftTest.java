@@ -2,15 +2,15 @@ package io.cairn.engine.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.ScratchRoot;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.ScratchRoot;
-import io.cairn.engine.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import io.cairn.view.status.Status;

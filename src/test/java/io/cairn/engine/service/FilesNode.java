@@ -1,12 +1,12 @@
 package io.cairn.engine.service;
 
 import io.cairn.cluster.grammar.LocalFiles;
-import io.cairn.engine.ScratchRoot;
-import io.cairn.engine.Stack;
+import io.cairn.contract.ScratchRoot;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Action;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.filesystem.FileSystemEngine;
-import io.cairn.engine.step.Action;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Service;
 import io.cairn.plan.Plan;
 import io.cairn.shell.Shell;

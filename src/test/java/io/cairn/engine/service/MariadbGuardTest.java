@@ -3,9 +3,9 @@ package io.cairn.engine.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.cairn.engine.ScratchRoot;
-import io.cairn.engine.Stack;
-import io.cairn.engine.step.Command;
+import io.cairn.contract.ScratchRoot;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Command;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Service;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.cairn.engine.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.ScratchRoot;
-import io.cairn.engine.Stack;
+import io.cairn.contract.ScratchRoot;
+import io.cairn.contract.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;

@@ -6,14 +6,14 @@ import static io.cairn.engine.service.FilesNode.script;
 import static io.cairn.engine.service.FilesNode.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Stack;
+import io.cairn.contract.files.SecretRecord;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Stack;
 import io.cairn.engine.address.AddressEngine;
-import io.cairn.engine.files.SecretRecord;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.pacemaker.MaintenanceMode;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Sha256;
 import io.cairn.plan.Plan;

@@ -1,10 +1,10 @@
 package io.cairn.engine.service;
 
-import io.cairn.engine.FakePrograms;
-import io.cairn.engine.Stack;
+import io.cairn.contract.FakePrograms;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.filesystem.FileSystemEngine;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import java.util.List;

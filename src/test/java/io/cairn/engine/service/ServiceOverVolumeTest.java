@@ -2,11 +2,11 @@ package io.cairn.engine.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.Stack;
+import io.cairn.contract.Context;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.address.AddressEngine;
 import io.cairn.engine.lvm.LvmEngine;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;

@@ -2,7 +2,7 @@ package io.cairn.engine.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.FakePrograms;
+import io.cairn.contract.FakePrograms;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

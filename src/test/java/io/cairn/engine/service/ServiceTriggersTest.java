@@ -2,9 +2,9 @@ package io.cairn.engine.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.FakePrograms;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.FakePrograms;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.Step;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,11 @@ package io.cairn.engine.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.ScratchRoot;
-import io.cairn.engine.Stack;
+import io.cairn.contract.ScratchRoot;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.filesystem.FileSystemEngine;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import java.nio.file.Path;

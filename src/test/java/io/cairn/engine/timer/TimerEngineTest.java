@@ -2,16 +2,16 @@ package io.cairn.engine.timer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.NotifyMarker;
+import io.cairn.contract.ScratchRoot;
+import io.cairn.contract.Stack;
+import io.cairn.contract.TimerMarker;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.NotifyMarker;
-import io.cairn.engine.ScratchRoot;
-import io.cairn.engine.Stack;
-import io.cairn.engine.TimerMarker;
 import io.cairn.engine.drbd.command.DrbdUnits;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.service.ServiceEngine;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Timer;
 import io.cairn.graph.name.NodeName;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
-import io.cairn.engine.Health;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.NotifyMarker;
-import io.cairn.engine.Stack;
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.Health;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.NotifyMarker;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import java.util.List;

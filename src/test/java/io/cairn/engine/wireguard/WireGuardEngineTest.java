@@ -2,17 +2,17 @@ package io.cairn.engine.wireguard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.NotifyMarker;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Action;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.NotifyMarker;
-import io.cairn.engine.Stack;
 import io.cairn.engine.drbd.DrbdEngine;
-import io.cairn.engine.step.Action;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;

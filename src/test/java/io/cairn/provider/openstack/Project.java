@@ -4,8 +4,8 @@ import static io.cairn.shell.Jackson.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.contract.Stack;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Stack;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.node.Node;
 import io.cairn.graph.node.Provider;

@@ -3,7 +3,7 @@ package io.cairn.provider.openstack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
-import io.cairn.engine.Stack;
+import io.cairn.contract.Stack;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;

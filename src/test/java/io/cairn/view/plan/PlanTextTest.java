@@ -3,8 +3,8 @@ package io.cairn.view.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
 import io.cairn.view.Erp;

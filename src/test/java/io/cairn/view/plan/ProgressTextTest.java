@@ -3,7 +3,7 @@ package io.cairn.view.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
-import io.cairn.engine.step.Step;
+import io.cairn.contract.step.Step;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
 import io.cairn.run.RunEvent;

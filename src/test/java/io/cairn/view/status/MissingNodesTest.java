@@ -3,11 +3,11 @@ package io.cairn.view.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cli.PlanCasesTest;
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.fact.Observed;
+import io.cairn.contract.fact.Observed.NodeSurvey;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.fact.Observed;
-import io.cairn.engine.fact.Observed.NodeSurvey;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;
 import java.nio.file.Path;

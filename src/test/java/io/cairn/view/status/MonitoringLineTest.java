@@ -2,9 +2,9 @@ package io.cairn.view.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.fact.Observed.NodeSurvey;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.fact.Observed.NodeSurvey;
 import io.cairn.view.ErpStatus;
 import io.cairn.view.status.MonitoringLine.State;
 import java.util.List;

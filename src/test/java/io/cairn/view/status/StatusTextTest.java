@@ -3,10 +3,10 @@ package io.cairn.view.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
-import io.cairn.engine.Health;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.fact.Observed;
+import io.cairn.contract.Health;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.fact.Observed;
 import io.cairn.view.ErpStatus;
 import io.cairn.view.LockHolderText;
 import io.cairn.view.terminal.Glyphs;

@@ -1,17 +1,17 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.contract.Activity;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.step.BlankDevice;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Activity;
-import io.cairn.engine.Context;
 import io.cairn.engine.drbd.plan.ReplicaRebuild;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.BackingContent;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.Metadata;
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.step.BlankDevice;
 import io.cairn.graph.Below;
 import io.cairn.graph.Luks;
 import io.cairn.graph.Volume;

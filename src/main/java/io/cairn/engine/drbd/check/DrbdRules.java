@@ -1,10 +1,12 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.Distribution;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Finding.Severity;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
 import io.cairn.engine.drbd.command.DrbdConfig;
 import io.cairn.engine.drbd.command.NodeScript;
 import io.cairn.engine.drbd.plan.ReplicaRebuild;
@@ -16,8 +18,6 @@ import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
 import io.cairn.engine.drbd.state.ReplicationLink;
 import io.cairn.engine.drbd.state.ResourceFile;
-import io.cairn.engine.fact.Distribution;
-import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Failover;
 import java.util.ArrayList;

@@ -1,16 +1,16 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.step.BlankDevice;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
 import io.cairn.engine.drbd.command.ExternalMetadata;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.BackingContent;
 import io.cairn.engine.drbd.state.Metadata;
 import io.cairn.engine.drbd.state.MetadataPairing;
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.step.BlankDevice;
 import io.cairn.graph.Below;
 import io.cairn.graph.Manual;
 import io.cairn.graph.name.DevicePath;

@@ -1,13 +1,13 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
 import io.cairn.engine.drbd.command.DrbdUnits;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
-import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;

@@ -1,14 +1,14 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.contract.BlockProvider;
+import io.cairn.contract.Context;
+import io.cairn.contract.snapshot.SnapshotTags;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.BlockProvider;
-import io.cairn.engine.Context;
 import io.cairn.engine.drbd.command.ResyncSnapshots;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.ProcDrbd;
-import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Manual;
 import java.util.List;

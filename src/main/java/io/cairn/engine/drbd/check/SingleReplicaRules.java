@@ -1,10 +1,10 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.OmittedLayers;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.OmittedLayers;
 import io.cairn.engine.drbd.plan.DrbdGrowth;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.DeclaredResources;

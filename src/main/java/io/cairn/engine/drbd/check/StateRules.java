@@ -1,11 +1,11 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.contract.ConnectionState;
+import io.cairn.contract.Context;
+import io.cairn.contract.DiskState;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.ConnectionState;
-import io.cairn.engine.Context;
-import io.cairn.engine.DiskState;
 import io.cairn.engine.drbd.plan.ReplicaRebuild;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.plan.SplitBrain;

@@ -1,17 +1,17 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.OmittedLayers;
+import io.cairn.contract.UndeclaredLayer;
+import io.cairn.contract.fact.BlockDevices;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.OmittedLayers;
-import io.cairn.engine.UndeclaredLayer;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.ResourceFile;
-import io.cairn.engine.fact.BlockDevices;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;

@@ -1,9 +1,9 @@
 package io.cairn.engine.drbd.check;
 
+import io.cairn.contract.Context;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.ResourceFile;
 import io.cairn.graph.Drbd;

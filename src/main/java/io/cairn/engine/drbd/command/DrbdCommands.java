@@ -1,11 +1,11 @@
 package io.cairn.engine.drbd.command;
 
+import io.cairn.contract.snapshot.SnapshotName;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.DrbdShell;
+import io.cairn.contract.step.SecretFile;
+import io.cairn.contract.systemd.Units;
 import io.cairn.engine.drbd.state.DrbdPaths;
-import io.cairn.engine.snapshot.SnapshotName;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.DrbdShell;
-import io.cairn.engine.step.SecretFile;
-import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;

@@ -1,10 +1,10 @@
 package io.cairn.engine.drbd.command;
 
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
 import io.cairn.engine.drbd.state.ResourceFile;
 import io.cairn.engine.drbd.state.ResyncRate;
-import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;

@@ -1,8 +1,8 @@
 package io.cairn.engine.drbd.command;
 
+import io.cairn.contract.step.Guard;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
-import io.cairn.engine.step.Guard;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.net.IpAddress;

@@ -1,14 +1,14 @@
 package io.cairn.engine.drbd.command;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.FencePeer;
-import io.cairn.engine.KeptEntries;
-import io.cairn.engine.OmittedLayers;
+import io.cairn.contract.Context;
+import io.cairn.contract.FencePeer;
+import io.cairn.contract.KeptEntries;
+import io.cairn.contract.OmittedLayers;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.systemd.Units;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.ReplicationLink;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;

@@ -1,7 +1,7 @@
 package io.cairn.engine.drbd.command;
 
+import io.cairn.contract.step.Command;
 import io.cairn.engine.drbd.state.KernelLog;
-import io.cairn.engine.step.Command;
 import io.cairn.graph.name.LayerName;
 import io.cairn.shell.Script;
 

@@ -1,17 +1,17 @@
 package io.cairn.engine.drbd.command;
 
+import io.cairn.contract.Alerting;
+import io.cairn.contract.FailbackCheck;
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.diagnostic.Code;
-import io.cairn.engine.Alerting;
-import io.cairn.engine.FailbackCheck;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.MetadataPairing;
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;

@@ -1,6 +1,6 @@
 package io.cairn.engine.drbd.command;
 
-import io.cairn.engine.FencePeer;
+import io.cairn.contract.FencePeer;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;

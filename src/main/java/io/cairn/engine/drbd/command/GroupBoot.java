@@ -1,7 +1,7 @@
 package io.cairn.engine.drbd.command;
 
+import io.cairn.contract.systemd.Units;
 import io.cairn.engine.drbd.state.DrbdPaths;
-import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;
 import java.util.stream.Collectors;

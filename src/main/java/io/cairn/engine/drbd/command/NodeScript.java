@@ -1,9 +1,9 @@
 package io.cairn.engine.drbd.command;
 
+import io.cairn.contract.step.DrbdShell;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.systemd.Units;
 import io.cairn.engine.drbd.state.DrbdPaths;
-import io.cairn.engine.step.DrbdShell;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.systemd.Units;
 import io.cairn.graph.name.LayerName;
 import io.cairn.shell.Script;
 

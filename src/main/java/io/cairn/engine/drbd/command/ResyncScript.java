@@ -1,8 +1,8 @@
 package io.cairn.engine.drbd.command;
 
+import io.cairn.contract.snapshot.SnapshotTags;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.engine.drbd.state.DrbdPaths;
-import io.cairn.engine.snapshot.SnapshotTags;
-import io.cairn.engine.step.ManagedFile;
 import io.cairn.shell.Script;
 
 /**

@@ -1,7 +1,7 @@
 package io.cairn.engine.drbd.command;
 
+import io.cairn.contract.snapshot.SnapshotTags;
 import io.cairn.engine.drbd.state.DrbdPaths;
-import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;

@@ -1,15 +1,15 @@
 package io.cairn.engine.drbd.plan;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.ClusterCondition;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.LayerCondition;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.state.Metadata;
-import io.cairn.engine.step.ClusterCondition;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.LayerCondition;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Below;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;

@@ -1,16 +1,16 @@
 package io.cairn.engine.drbd.plan;
 
-import io.cairn.engine.ConnectionState;
-import io.cairn.engine.Context;
-import io.cairn.engine.DiskState;
+import io.cairn.contract.ConnectionState;
+import io.cairn.contract.Context;
+import io.cairn.contract.DiskState;
+import io.cairn.contract.snapshot.SnapshotName;
+import io.cairn.contract.step.ClusterCondition;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.drbd.command.DrbdCommands;
-import io.cairn.engine.snapshot.SnapshotName;
-import io.cairn.engine.step.ClusterCondition;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.storage.DrbdOptions;

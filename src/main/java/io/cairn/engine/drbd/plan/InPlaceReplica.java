@@ -1,13 +1,13 @@
 package io.cairn.engine.drbd.plan;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.LayerCondition;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.command.DrbdGuards;
 import io.cairn.engine.drbd.command.ExternalMetadata;
 import io.cairn.engine.drbd.state.MetadataPairing;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.LayerCondition;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;

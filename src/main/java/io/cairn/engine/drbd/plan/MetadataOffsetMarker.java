@@ -1,16 +1,16 @@
 package io.cairn.engine.drbd.plan;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.LayerCondition;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.drbd.command.DrbdGuards;
 import io.cairn.engine.drbd.command.DrbdUnits;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.Metadata;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.LayerCondition;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;

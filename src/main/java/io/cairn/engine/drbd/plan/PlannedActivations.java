@@ -1,7 +1,7 @@
 package io.cairn.engine.drbd.plan;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.step.Condition;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Condition;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import java.util.HashMap;

@@ -1,17 +1,17 @@
 package io.cairn.engine.drbd.plan;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.DrbdRole;
+import io.cairn.contract.Context;
+import io.cairn.contract.DrbdRole;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.LayerCondition;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.HolderMark;
 import io.cairn.engine.drbd.state.ProcDrbd;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.LayerCondition;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;

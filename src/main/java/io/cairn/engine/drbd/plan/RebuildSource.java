@@ -1,15 +1,15 @@
 package io.cairn.engine.drbd.plan;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.LayerCondition;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
 import io.cairn.engine.drbd.state.GenerationIds;
 import io.cairn.engine.drbd.state.Metadata;
 import io.cairn.engine.drbd.state.ProcDrbd;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.LayerCondition;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Failover;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.cairn.engine.drbd.plan;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.GenerationIds;
 import io.cairn.engine.drbd.state.Metadata;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;

@@ -1,9 +1,10 @@
 package io.cairn.engine.drbd.plan;
 
-import io.cairn.engine.ConnectionState;
-import io.cairn.engine.Context;
-import io.cairn.engine.DiskState;
-import io.cairn.engine.DrbdRole;
+import io.cairn.contract.ConnectionState;
+import io.cairn.contract.Context;
+import io.cairn.contract.DiskState;
+import io.cairn.contract.DrbdRole;
+import io.cairn.contract.step.Condition;
 import io.cairn.engine.drbd.command.DrbdGuards;
 import io.cairn.engine.drbd.command.DrbdWaits;
 import io.cairn.engine.drbd.state.BackingContent;
@@ -16,7 +17,6 @@ import io.cairn.engine.drbd.state.MinorPortAllocation;
 import io.cairn.engine.drbd.state.ProcDrbd;
 import io.cairn.engine.drbd.state.ResourceFacts;
 import io.cairn.engine.drbd.state.ResourceFile;
-import io.cairn.engine.step.Condition;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.name.LayerName;

@@ -1,10 +1,10 @@
 package io.cairn.engine.drbd.plan;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.state.DrbdPaths;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;

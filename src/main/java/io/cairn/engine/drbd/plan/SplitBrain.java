@@ -1,8 +1,8 @@
 package io.cairn.engine.drbd.plan;
 
-import io.cairn.engine.BlockConsumer;
-import io.cairn.engine.Context;
-import io.cairn.engine.DrbdRole;
+import io.cairn.contract.BlockConsumer;
+import io.cairn.contract.Context;
+import io.cairn.contract.DrbdRole;
 import io.cairn.engine.drbd.state.GenerationIds;
 import io.cairn.engine.drbd.state.KernelLog;
 import io.cairn.engine.drbd.state.ProcDrbd;

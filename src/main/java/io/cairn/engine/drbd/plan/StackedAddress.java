@@ -1,12 +1,12 @@
 package io.cairn.engine.drbd.plan;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Guard;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.ReplicationLink;
 import io.cairn.engine.drbd.state.ResourceFile;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Guard;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;

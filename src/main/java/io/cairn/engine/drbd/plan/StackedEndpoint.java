@@ -1,12 +1,12 @@
 package io.cairn.engine.drbd.plan;
 
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.state.DrbdPaths;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.cairn.engine.drbd.plan;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.systemd.UnitCommands;
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.systemd.UnitCommands;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;

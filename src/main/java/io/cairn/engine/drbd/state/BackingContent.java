@@ -1,6 +1,6 @@
 package io.cairn.engine.drbd.state;
 
-import io.cairn.engine.step.Guard;
+import io.cairn.contract.step.Guard;
 
 /** The known content of a backing disk's data area before DRBD uses it. */
 public sealed interface BackingContent {

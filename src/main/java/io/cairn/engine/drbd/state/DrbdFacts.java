@@ -1,8 +1,8 @@
 package io.cairn.engine.drbd.state;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.fact.Seen;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.fact.Seen;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.net.InterfaceName;
 import io.cairn.graph.net.IpAddress;

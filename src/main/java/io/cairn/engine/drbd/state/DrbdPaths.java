@@ -1,6 +1,6 @@
 package io.cairn.engine.drbd.state;
 
-import io.cairn.engine.systemd.Units;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.LayerName;
 

@@ -1,7 +1,7 @@
 package io.cairn.engine.drbd.state;
 
 /**
- * The holder marker, {@link io.cairn.engine.systemd.Units#holderMark}: this node may promote the
+ * The holder marker, {@link io.cairn.contract.systemd.Units#holderMark}: this node may promote the
  * resource at boot.
  *
  * <p>The permission to promote without the peer names the data generation that the peer was left

@@ -1,6 +1,6 @@
 package io.cairn.engine.drbd.state;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.LayerName;

@@ -1,10 +1,10 @@
 package io.cairn.engine.drbd.state;
 
-import io.cairn.engine.ConnectionState;
-import io.cairn.engine.DiskState;
-import io.cairn.engine.DrbdDeviceState;
-import io.cairn.engine.DrbdRole;
-import io.cairn.engine.LayerState;
+import io.cairn.contract.ConnectionState;
+import io.cairn.contract.DiskState;
+import io.cairn.contract.DrbdDeviceState;
+import io.cairn.contract.DrbdRole;
+import io.cairn.contract.LayerState;
 import io.cairn.graph.unit.Size;
 import java.time.Duration;
 import java.util.ArrayList;

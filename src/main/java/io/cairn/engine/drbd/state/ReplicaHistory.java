@@ -1,10 +1,10 @@
 package io.cairn.engine.drbd.state;
 
-import io.cairn.engine.ConnectionState;
-import io.cairn.engine.DiskState;
-import io.cairn.engine.DrbdDeviceState;
-import io.cairn.engine.DrbdRole;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.ConnectionState;
+import io.cairn.contract.DiskState;
+import io.cairn.contract.DrbdDeviceState;
+import io.cairn.contract.DrbdRole;
+import io.cairn.contract.fact.Probe;
 import io.cairn.graph.name.LayerName;
 import io.cairn.shell.Reply;
 import io.cairn.shell.Script;

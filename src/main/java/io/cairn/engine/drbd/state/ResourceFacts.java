@@ -90,7 +90,7 @@ public record ResourceFacts(
         .filter(parts -> parts.length == 2)
         .forEach(parts -> units.put(parts[0], parts[1]));
     List<String> mark =
-        values(lines, "text " + io.cairn.engine.systemd.Units.holderMark(resource)).toList();
+        values(lines, "text " + io.cairn.contract.systemd.Units.holderMark(resource)).toList();
     Optional<String> growing =
         values(lines, "text " + DrbdPaths.growing(resource))
             .filter(line -> !line.isBlank())

@@ -1,6 +1,6 @@
 package io.cairn.engine.drbd.state;
 
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.graph.net.IpAddress;
 import java.util.ArrayList;
 import java.util.Collections;

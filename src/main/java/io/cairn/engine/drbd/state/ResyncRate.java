@@ -1,8 +1,8 @@
 package io.cairn.engine.drbd.state;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.BlockDevices.Medium;
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.BlockDevices.Medium;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.node.Network;

@@ -1,10 +1,10 @@
 package io.cairn.engine.lvm.check;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.BlockDevices;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.BlockDevices;
 import io.cairn.engine.lvm.sizing.VgCapacity;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.Pv;

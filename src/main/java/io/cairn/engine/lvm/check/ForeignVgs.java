@@ -1,14 +1,14 @@
 package io.cairn.engine.lvm.check;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.Health;
-import io.cairn.engine.NodeState;
-import io.cairn.engine.fact.BlockDevices.Device;
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.Context;
+import io.cairn.contract.Health;
+import io.cairn.contract.NodeState;
+import io.cairn.contract.fact.BlockDevices.Device;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.snapshot.SnapshotTags;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.Vg;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.NodeName;
 import java.util.List;

@@ -1,11 +1,12 @@
 package io.cairn.engine.lvm.check;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.Shrinking;
+import io.cairn.contract.snapshot.SnapshotTags;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.Shrinking;
 import io.cairn.engine.lvm.plan.VolumeGrowth;
 import io.cairn.engine.lvm.plan.VolumeRenaming;
 import io.cairn.engine.lvm.plan.VolumeShrinking;
@@ -17,7 +18,6 @@ import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.RestoredCopy;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.graph.InVolumeGroup;
 import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.ThinPool;

@@ -1,9 +1,10 @@
 package io.cairn.engine.lvm.check;
 
+import io.cairn.contract.fact.BlockDevices.Device;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.fact.BlockDevices.Device;
 import io.cairn.engine.lvm.plan.LvmConfig;
 import io.cairn.engine.lvm.plan.PvVisibility;
 import io.cairn.engine.lvm.state.DeviceFilter;
@@ -12,7 +13,6 @@ import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.LvmPaths;
 import io.cairn.engine.lvm.state.LvmWarning;
 import io.cairn.engine.lvm.state.Pv;
-import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;

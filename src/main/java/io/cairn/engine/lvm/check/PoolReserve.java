@@ -1,9 +1,9 @@
 package io.cairn.engine.lvm.check;
 
+import io.cairn.contract.Context;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
 import io.cairn.engine.lvm.plan.VolumeGrowth;
 import io.cairn.engine.lvm.sizing.ExtentAllocation;
 import io.cairn.engine.lvm.sizing.Overcommitment;

@@ -1,11 +1,11 @@
 package io.cairn.engine.lvm.check;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.lvm.plan.LvmConfig;
 import io.cairn.engine.lvm.state.LvmFacts;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.NodeName;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package io.cairn.engine.lvm.check;
 
+import io.cairn.contract.Context;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
 import io.cairn.engine.lvm.sizing.SnapshotCowSize;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;

@@ -1,15 +1,15 @@
 package io.cairn.engine.lvm.check;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.UndeclaredLayer;
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.fact.DeviceNames;
+import io.cairn.contract.snapshot.SnapshotTags;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.UndeclaredLayer;
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.fact.DeviceNames;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.engine.snapshot.SnapshotTags;
 import io.cairn.graph.Layer;
 import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.LayerName;

@@ -1,11 +1,13 @@
 package io.cairn.engine.lvm.check;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.BlockDevices;
+import io.cairn.contract.fact.BlockDevices.Device;
+import io.cairn.contract.snapshot.SnapshotTags;
+import io.cairn.contract.step.BlankDevice;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.BlockDevices;
-import io.cairn.engine.fact.BlockDevices.Device;
 import io.cairn.engine.lvm.plan.VgLayerInsertion;
 import io.cairn.engine.lvm.sizing.ExtentAllocation;
 import io.cairn.engine.lvm.sizing.SectorSizes;
@@ -16,8 +18,6 @@ import io.cairn.engine.lvm.state.LvmPaths;
 import io.cairn.engine.lvm.state.Pv;
 import io.cairn.engine.lvm.state.Vg;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.engine.snapshot.SnapshotTags;
-import io.cairn.engine.step.BlankDevice;
 import io.cairn.graph.Below;
 import io.cairn.graph.InVolumeGroup;
 import io.cairn.graph.name.DevicePath;

@@ -1,6 +1,6 @@
 package io.cairn.engine.lvm.command;
 
-import io.cairn.engine.step.Command;
+import io.cairn.contract.step.Command;
 import io.cairn.graph.Cache;
 import io.cairn.graph.name.LayerName;
 import io.cairn.shell.Script;

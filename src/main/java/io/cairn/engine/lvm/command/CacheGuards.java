@@ -1,8 +1,8 @@
 package io.cairn.engine.lvm.command;
 
+import io.cairn.contract.step.Guard;
 import io.cairn.engine.lvm.state.AttachedCache;
 import io.cairn.engine.lvm.state.Lv;
-import io.cairn.engine.step.Guard;
 import io.cairn.graph.Cache;
 import io.cairn.graph.name.LayerName;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package io.cairn.engine.lvm.command;
 
+import io.cairn.contract.step.BlankDevice;
+import io.cairn.contract.step.Command;
 import io.cairn.engine.lvm.state.AttachedCache;
 import io.cairn.engine.lvm.state.FilterPattern;
 import io.cairn.engine.lvm.state.LvmPaths;
-import io.cairn.engine.step.BlankDevice;
-import io.cairn.engine.step.Command;
 import io.cairn.graph.Cache;
 import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.ThinPool;

@@ -1,11 +1,11 @@
 package io.cairn.engine.lvm.command;
 
+import io.cairn.contract.snapshot.SnapshotTags;
+import io.cairn.contract.step.BlankDevice;
+import io.cairn.contract.step.Guard;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmPaths;
 import io.cairn.engine.lvm.state.PoolCreationMarker;
-import io.cairn.engine.snapshot.SnapshotTags;
-import io.cairn.engine.step.BlankDevice;
-import io.cairn.engine.step.Guard;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.unit.Size;

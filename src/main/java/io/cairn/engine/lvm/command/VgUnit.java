@@ -1,10 +1,10 @@
 package io.cairn.engine.lvm.command;
 
+import io.cairn.contract.snapshot.SnapshotTags;
+import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.systemd.Units;
 import io.cairn.engine.lvm.state.LvmPaths;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.engine.snapshot.SnapshotTags;
-import io.cairn.engine.step.ManagedFile;
-import io.cairn.engine.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.VolumeGroup;

@@ -1,6 +1,12 @@
 package io.cairn.engine.lvm.plan;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.BlankDevice;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.lvm.command.LvmCommands;
 import io.cairn.engine.lvm.command.LvmGuards;
 import io.cairn.engine.lvm.sizing.VgCapacity;
@@ -8,12 +14,6 @@ import io.cairn.engine.lvm.sizing.VgExtension;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.LvmPaths;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.engine.step.BlankDevice;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;

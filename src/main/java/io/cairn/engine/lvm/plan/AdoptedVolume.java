@@ -1,10 +1,10 @@
 package io.cairn.engine.lvm.plan;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.snapshot.SnapshotTags;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.engine.snapshot.SnapshotTags;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.unit.Size;

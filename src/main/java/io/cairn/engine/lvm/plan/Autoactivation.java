@@ -1,18 +1,18 @@
 package io.cairn.engine.lvm.plan;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.BlockDevices.Device;
-import io.cairn.engine.fact.Mounts.Mount;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.BlockDevices.Device;
+import io.cairn.contract.fact.Mounts.Mount;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.NodeCondition;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.lvm.command.LvmGuards;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.LvmPaths;
 import io.cairn.engine.lvm.state.Vg;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.NodeCondition;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import java.util.Optional;

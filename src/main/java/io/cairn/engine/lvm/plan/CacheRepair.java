@@ -1,6 +1,10 @@
 package io.cairn.engine.lvm.plan;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.snapshot.SnapshotTags;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.lvm.command.CacheCommands;
 import io.cairn.engine.lvm.command.CacheGuards;
 import io.cairn.engine.lvm.command.LvmCommands;
@@ -9,10 +13,6 @@ import io.cairn.engine.lvm.state.AttachedCache;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.engine.snapshot.SnapshotTags;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.name.NodeName;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.cairn.engine.lvm.plan;
 
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.NodeName;

@@ -1,6 +1,13 @@
 package io.cairn.engine.lvm.plan;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.snapshot.SnapshotTags;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.LayerCondition;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.lvm.command.CacheGuards;
 import io.cairn.engine.lvm.command.LvmCommands;
 import io.cairn.engine.lvm.command.LvmGuards;
@@ -8,13 +15,6 @@ import io.cairn.engine.lvm.state.AttachedCache;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.engine.snapshot.SnapshotTags;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.LayerCondition;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Cache;
 import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.name.NodeName;

@@ -1,11 +1,11 @@
 package io.cairn.engine.lvm.plan;
 
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.engine.lvm.state.DeviceFilter;
 import io.cairn.engine.lvm.state.FilterPattern;
 import io.cairn.engine.lvm.state.LvmPaths;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.ThinPool;
 import io.cairn.graph.storage.AutoExtend;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.cairn.engine.lvm.plan;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.snapshot.SnapshotTags;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.Vg;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.engine.snapshot.SnapshotTags;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package io.cairn.engine.lvm.plan;
 import static io.cairn.engine.lvm.state.FilterPattern.Verdict.ACCEPT;
 import static io.cairn.engine.lvm.state.FilterPattern.Verdict.REJECT;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.OmittedLayers;
-import io.cairn.engine.fact.InstalledUnit;
-import io.cairn.engine.fact.PreviousNames.Rename;
+import io.cairn.contract.Context;
+import io.cairn.contract.OmittedLayers;
+import io.cairn.contract.fact.InstalledUnit;
+import io.cairn.contract.fact.PreviousNames.Rename;
 import io.cairn.engine.lvm.state.DeviceFilter;
 import io.cairn.engine.lvm.state.FilterPattern;
 import io.cairn.engine.lvm.state.LvmPaths;

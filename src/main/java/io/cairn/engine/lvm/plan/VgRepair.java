@@ -1,6 +1,13 @@
 package io.cairn.engine.lvm.plan;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.LayerCondition;
+import io.cairn.contract.step.NodeCondition;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.lvm.command.LvmCommands;
 import io.cairn.engine.lvm.command.LvmGuards;
 import io.cairn.engine.lvm.sizing.VgExtension;
@@ -11,13 +18,6 @@ import io.cairn.engine.lvm.state.LvmWarning;
 import io.cairn.engine.lvm.state.PoolCreationMarker;
 import io.cairn.engine.lvm.state.Pv;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.LayerCondition;
-import io.cairn.engine.step.NodeCondition;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;

@@ -1,18 +1,18 @@
 package io.cairn.engine.lvm.plan;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.Shrinking;
+import io.cairn.contract.Context;
+import io.cairn.contract.Shrinking;
+import io.cairn.contract.snapshot.SnapshotTags;
+import io.cairn.contract.step.Condition;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.PlanSymbol;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.lvm.command.LvmCommands;
 import io.cairn.engine.lvm.command.LvmGuards;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.engine.snapshot.SnapshotTags;
-import io.cairn.engine.step.Condition;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.PlanSymbol;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Volume;
 import io.cairn.graph.name.NodeName;

@@ -1,6 +1,6 @@
 package io.cairn.engine.lvm.sizing;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.graph.Below;

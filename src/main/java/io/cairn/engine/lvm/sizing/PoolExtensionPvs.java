@@ -1,11 +1,11 @@
 package io.cairn.engine.lvm.sizing;
 
-import io.cairn.engine.Context;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.Command;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.Vg;
 import io.cairn.engine.lvm.state.VgLayers;
-import io.cairn.engine.step.Command;
 import io.cairn.graph.ThinPool;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;

@@ -1,7 +1,7 @@
 package io.cairn.engine.lvm.sizing;
 
-import io.cairn.engine.LayerState.Pace;
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.LayerState.Pace;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.VgLayers;

@@ -1,9 +1,9 @@
 package io.cairn.engine.lvm.sizing;
 
+import io.cairn.contract.Context;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
-import io.cairn.engine.Context;
 import io.cairn.graph.Below;
 import io.cairn.graph.Below.Backing;
 import io.cairn.graph.ThinPool;

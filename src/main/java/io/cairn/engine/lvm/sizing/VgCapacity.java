@@ -1,7 +1,7 @@
 package io.cairn.engine.lvm.sizing;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.Context;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.engine.lvm.state.AttachedCache;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;

@@ -1,6 +1,6 @@
 package io.cairn.engine.lvm.state;
 
-import io.cairn.engine.fact.NodeFacts;
+import io.cairn.contract.fact.NodeFacts;
 import io.cairn.graph.Cache;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;

@@ -1,6 +1,6 @@
 package io.cairn.engine.lvm.state;
 
-import io.cairn.engine.KeptEntries;
+import io.cairn.contract.KeptEntries;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

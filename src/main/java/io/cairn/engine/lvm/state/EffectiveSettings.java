@@ -1,6 +1,6 @@
 package io.cairn.engine.lvm.state;
 
-import io.cairn.engine.fact.Seen;
+import io.cairn.contract.fact.Seen;
 import io.cairn.shell.Reply;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.cairn.engine.lvm.state;
 
-import io.cairn.engine.fact.PreviousNames.Rename;
-import io.cairn.engine.snapshot.SnapshotTags;
+import io.cairn.contract.fact.PreviousNames.Rename;
+import io.cairn.contract.snapshot.SnapshotTags;
 import io.cairn.graph.unit.Size;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.cairn.engine.lvm.state;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.PreviousNames.Rename;
-import io.cairn.engine.fact.Seen;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.PreviousNames.Rename;
+import io.cairn.contract.fact.Seen;
 import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;

@@ -1,6 +1,6 @@
 package io.cairn.engine.lvm.state;
 
-import io.cairn.engine.step.CreationMarker;
+import io.cairn.contract.step.CreationMarker;
 import io.cairn.graph.name.LayerName;
 
 /** The paths of Cairn's LVM files on a node. */

@@ -4,7 +4,7 @@ import static io.cairn.shell.Jackson.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.engine.fact.Seen;
+import io.cairn.contract.fact.Seen;
 import io.cairn.graph.unit.Extents;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Reply;

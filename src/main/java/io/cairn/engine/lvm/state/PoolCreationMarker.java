@@ -1,8 +1,8 @@
 package io.cairn.engine.lvm.state;
 
-import io.cairn.engine.fact.NodeFacts;
-import io.cairn.engine.fact.Probe;
-import io.cairn.engine.step.Command;
+import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Command;
 import io.cairn.graph.name.LayerName;
 import io.cairn.shell.Shell;
 import java.util.List;

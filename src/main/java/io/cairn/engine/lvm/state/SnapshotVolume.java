@@ -1,9 +1,9 @@
 package io.cairn.engine.lvm.state;
 
-import io.cairn.engine.Context;
-import io.cairn.engine.snapshot.Snapshot;
-import io.cairn.engine.snapshot.SnapshotName;
-import io.cairn.engine.snapshot.SnapshotTags;
+import io.cairn.contract.Context;
+import io.cairn.contract.snapshot.Snapshot;
+import io.cairn.contract.snapshot.SnapshotName;
+import io.cairn.contract.snapshot.SnapshotTags;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;

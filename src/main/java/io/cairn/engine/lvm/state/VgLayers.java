@@ -1,6 +1,6 @@
 package io.cairn.engine.lvm.state;
 
-import io.cairn.engine.snapshot.SnapshotTags;
+import io.cairn.contract.snapshot.SnapshotTags;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.InVolumeGroup;

@@ -1,6 +1,6 @@
 package io.cairn.engine.network.change;
 
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.step.ManagedFile;
 
 /**
  * Keeps cloud-init from writing its network file again at a boot (docs.cloud-init.io, "Disabling

@@ -1,7 +1,7 @@
 package io.cairn.engine.network.change;
 
+import io.cairn.contract.step.Effect;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.step.Effect;
 import java.util.List;
 import java.util.stream.Stream;
 

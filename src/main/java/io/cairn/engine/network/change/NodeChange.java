@@ -1,8 +1,8 @@
 package io.cairn.engine.network.change;
 
-import io.cairn.engine.step.Command;
-import io.cairn.engine.step.Effect;
-import io.cairn.engine.step.ManagedFile;
+import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.shell.Script;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.cairn.engine.network.change;
 
-import io.cairn.engine.step.Effect;
+import io.cairn.contract.step.Effect;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,5 +1,6 @@
 package io.cairn.engine.network.ifupdown;
 
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.engine.network.change.CloudInit;
 import io.cairn.engine.network.change.Configuration;
 import io.cairn.engine.network.change.Decider;
@@ -9,7 +10,6 @@ import io.cairn.engine.network.change.Link;
 import io.cairn.engine.network.change.LinkFiles;
 import io.cairn.engine.network.change.NodeChange;
 import io.cairn.engine.network.ifupdown.InterfacesFile.Stanza;
-import io.cairn.engine.step.ManagedFile;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

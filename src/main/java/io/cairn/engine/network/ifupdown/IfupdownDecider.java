@@ -1,5 +1,6 @@
 package io.cairn.engine.network.ifupdown;
 
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.engine.network.change.CloudInit;
 import io.cairn.engine.network.change.Decider;
 import io.cairn.engine.network.change.Decision;
@@ -8,7 +9,6 @@ import io.cairn.engine.network.change.Link;
 import io.cairn.engine.network.change.NetworkFacts;
 import io.cairn.engine.network.change.NetworkRefusals;
 import io.cairn.engine.network.ifupdown.InterfacesFile.Stanza;
-import io.cairn.engine.step.ManagedFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

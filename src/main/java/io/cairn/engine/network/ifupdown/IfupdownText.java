@@ -1,8 +1,8 @@
 package io.cairn.engine.network.ifupdown;
 
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.engine.network.change.DesiredNetwork;
 import io.cairn.engine.network.ifupdown.InterfacesFile.Stanza;
-import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.name.NetworkName;
 import io.cairn.graph.net.InterfaceName;
 import io.cairn.graph.net.IpAddress;

@@ -1,5 +1,6 @@
 package io.cairn.engine.network.netplan;
 
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.engine.network.change.Configuration;
 import io.cairn.engine.network.change.Decider;
 import io.cairn.engine.network.change.Decision;
@@ -10,7 +11,6 @@ import io.cairn.engine.network.change.NodeChange;
 import io.cairn.engine.network.netplan.YamlValue.Entries;
 import io.cairn.engine.network.networkd.NetworkdCommands;
 import io.cairn.engine.network.networkd.NetworkdWait;
-import io.cairn.engine.step.ManagedFile;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,5 +1,6 @@
 package io.cairn.engine.network.netplan;
 
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.engine.network.change.Decider;
 import io.cairn.engine.network.change.DesiredNetwork;
 import io.cairn.engine.network.change.Link;
@@ -7,7 +8,6 @@ import io.cairn.engine.network.netplan.Netplan.Definition;
 import io.cairn.engine.network.netplan.YamlValue.Entries;
 import io.cairn.engine.network.netplan.YamlValue.Items;
 import io.cairn.engine.network.netplan.YamlValue.Text;
-import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.net.IpAddress;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.cairn.engine.network.networkd;
 
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.engine.network.change.Configuration;
 import io.cairn.engine.network.change.Decider;
 import io.cairn.engine.network.change.Decision;
@@ -7,7 +8,6 @@ import io.cairn.engine.network.change.DesiredNetwork;
 import io.cairn.engine.network.change.Link;
 import io.cairn.engine.network.change.LinkFiles;
 import io.cairn.engine.network.change.NodeChange;
-import io.cairn.engine.step.ManagedFile;
 import io.cairn.shell.Shell;
 import java.util.Collections;
 import java.util.LinkedHashMap;

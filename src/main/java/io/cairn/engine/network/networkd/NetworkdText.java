@@ -1,9 +1,9 @@
 package io.cairn.engine.network.networkd;
 
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.engine.network.change.Decider;
 import io.cairn.engine.network.change.Link;
 import io.cairn.engine.network.networkd.NetworkdFile.Section;
-import io.cairn.engine.step.ManagedFile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

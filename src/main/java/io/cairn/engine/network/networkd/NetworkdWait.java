@@ -1,7 +1,7 @@
 package io.cairn.engine.network.networkd;
 
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.engine.network.change.DesiredNetwork;
-import io.cairn.engine.step.ManagedFile;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;

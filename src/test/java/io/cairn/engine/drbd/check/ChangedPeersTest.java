@@ -2,12 +2,12 @@ package io.cairn.engine.drbd.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.step.Subject;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Stack;
 import io.cairn.engine.drbd.DrbdEngine;
 import io.cairn.engine.drbd.state.DrbdFacts;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.step.Subject;
 import io.cairn.shell.Reply;
 import java.util.List;
 import org.junit.jupiter.api.Test;

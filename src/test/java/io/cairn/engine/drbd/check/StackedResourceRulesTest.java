@@ -2,19 +2,19 @@ package io.cairn.engine.drbd.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.BlockProvider;
+import io.cairn.contract.Context;
+import io.cairn.contract.FakeLayerEngine;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.Stack;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Step;
+import io.cairn.contract.step.Subject;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.BlockProvider;
-import io.cairn.engine.Context;
-import io.cairn.engine.FakeLayerEngine;
-import io.cairn.engine.LayerState;
-import io.cairn.engine.Stack;
 import io.cairn.engine.drbd.DrbdEngine;
 import io.cairn.engine.drbd.Nodes;
 import io.cairn.engine.drbd.state.DrbdFacts;
-import io.cairn.engine.fact.Probe;
 import io.cairn.engine.filesystem.FileSystemEngine;
-import io.cairn.engine.step.Step;
-import io.cairn.engine.step.Subject;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.LogicalVolume;

@@ -2,8 +2,8 @@ package io.cairn.engine.drbd.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Stack;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Stack;
 import io.cairn.engine.drbd.state.ReplicationLink;
 import io.cairn.graph.Drbd;
 import java.util.stream.Collectors;

@@ -3,8 +3,8 @@ package io.cairn.engine.drbd.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
+import io.cairn.contract.step.Locks;
 import io.cairn.engine.drbd.Nodes;
-import io.cairn.engine.step.Locks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

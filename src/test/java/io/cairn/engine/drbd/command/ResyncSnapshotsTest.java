@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
-import io.cairn.engine.Stack;
+import io.cairn.contract.Stack;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;

@@ -24,7 +24,7 @@ class VerifyTest {
   @SuppressWarnings("NullAway.Init")
   Path folder;
 
-  private ScriptedNode.Ran asked(io.cairn.engine.step.Guard guard, String log) throws Exception {
+  private ScriptedNode.Ran asked(io.cairn.contract.step.Guard guard, String log) throws Exception {
     return new ScriptedNode(folder)
         .log(log)
         .states(List.of("Connected ro:Primary/Secondary ds:UpToDate/UpToDate"))

@@ -2,7 +2,7 @@ package io.cairn.engine.drbd.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Stack;
+import io.cairn.contract.Stack;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.lxc.LxcEngine;
 import io.cairn.graph.Drbd;

@@ -3,14 +3,14 @@ package io.cairn.engine.drbd.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Stack;
 import io.cairn.engine.drbd.Above;
 import io.cairn.engine.drbd.DrbdEngine;
 import io.cairn.engine.drbd.DrbdEngineTest;
 import io.cairn.engine.drbd.Nodes;
 import io.cairn.engine.drbd.state.DrbdFacts;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;

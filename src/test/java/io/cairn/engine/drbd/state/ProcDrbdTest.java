@@ -3,7 +3,7 @@ package io.cairn.engine.drbd.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
-import io.cairn.engine.ConnectionState;
+import io.cairn.contract.ConnectionState;
 import io.cairn.engine.drbd.Recorded;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -2,9 +2,9 @@ package io.cairn.engine.drbd.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Context;
+import io.cairn.contract.Stack;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Context;
-import io.cairn.engine.Stack;
 import io.cairn.engine.drbd.DrbdEngine;
 import io.cairn.graph.Drbd;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package io.cairn.engine.lvm.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.Stack;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Stack;
 import io.cairn.engine.lvm.LvmEngine;
 import io.cairn.engine.lvm.Nodes;
 import io.cairn.engine.lvm.state.LvmFacts;

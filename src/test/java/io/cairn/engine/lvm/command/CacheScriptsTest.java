@@ -2,7 +2,7 @@ package io.cairn.engine.lvm.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.step.Command;
+import io.cairn.contract.step.Command;
 import io.cairn.graph.Cache;
 import io.cairn.graph.name.LayerName;
 import java.io.IOException;
@@ -150,7 +150,7 @@ class CacheScriptsTest {
     assertThat(ran()).containsExactly("lvchange --yes --cachepolicy smq -- VG1/v");
   }
 
-  private int holds(String said, io.cairn.engine.step.Guard guard) throws Exception {
+  private int holds(String said, io.cairn.contract.step.Guard guard) throws Exception {
     reports(said);
     return run(List.of(guard.test()));
   }

@@ -3,12 +3,12 @@ package io.cairn.engine.lvm.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
-import io.cairn.engine.Stack;
-import io.cairn.engine.fact.Probe;
+import io.cairn.contract.Stack;
+import io.cairn.contract.fact.Probe;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.lvm.LvmEngine;
 import io.cairn.engine.lvm.Nodes;
 import io.cairn.engine.lvm.state.PoolCreationMarker;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;

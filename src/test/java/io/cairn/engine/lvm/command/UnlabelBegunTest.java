@@ -2,7 +2,7 @@ package io.cairn.engine.lvm.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.FakePrograms;
+import io.cairn.contract.FakePrograms;
 import io.cairn.graph.name.DevicePath;
 import java.io.IOException;
 import java.nio.file.Path;

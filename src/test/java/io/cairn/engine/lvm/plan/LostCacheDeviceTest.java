@@ -3,12 +3,12 @@ package io.cairn.engine.lvm.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Stack;
 import io.cairn.engine.lvm.LvmEngine;
 import io.cairn.engine.lvm.Nodes;
 import io.cairn.engine.lvm.state.LvmFacts;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.NodeName;
 import java.util.List;

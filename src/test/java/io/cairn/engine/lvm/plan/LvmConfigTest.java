@@ -2,9 +2,9 @@ package io.cairn.engine.lvm.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Stack;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.ManagedFile;
 import io.cairn.engine.lvm.Nodes;
-import io.cairn.engine.step.ManagedFile;
 import io.cairn.graph.ThinPool;
 import io.cairn.graph.name.NodeName;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package io.cairn.engine.lvm.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Stack;
+import io.cairn.contract.Stack;
 import io.cairn.engine.lvm.Nodes;
 import io.cairn.engine.lvm.state.DeviceFilter;
 import io.cairn.engine.lvm.state.EffectiveSettings;

@@ -3,13 +3,13 @@ package io.cairn.engine.lvm.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
-import io.cairn.engine.Stack;
 import io.cairn.engine.lvm.LvmEngine;
 import io.cairn.engine.lvm.Nodes;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.PoolCreationMarker;
-import io.cairn.engine.step.Step;
 import io.cairn.graph.name.LayerName;
 import io.cairn.shell.Reply;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.cairn.engine.lvm.sizing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.LayerState;
-import io.cairn.engine.Stack;
+import io.cairn.contract.LayerState;
+import io.cairn.contract.Stack;
 import io.cairn.engine.lvm.Nodes;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;

@@ -2,11 +2,11 @@ package io.cairn.engine.lvm.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.engine.Stack;
+import io.cairn.contract.Stack;
+import io.cairn.contract.step.Guard;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.lvm.LvmEngine;
 import io.cairn.engine.lvm.Nodes;
-import io.cairn.engine.step.Guard;
-import io.cairn.engine.step.Step;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package io.cairn.engine.lvm.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
-import io.cairn.engine.fact.Seen;
+import io.cairn.contract.fact.Seen;
 import io.cairn.engine.lvm.Nodes;
 import io.cairn.engine.lvm.Recorded;
 import io.cairn.shell.Reply;

@@ -1,0 +1,16 @@
+package io.cairn.contract;
+
+import io.cairn.contract.step.Guard;
+import io.cairn.graph.name.LayerName;
+
+/**
+ * The commands that quiesce an active layer during snapshots of its backing devices: earlier writes
+ * are flushed to disk, and nothing is written until the layer is resumed.
+ *
+ * @param inUse holds if the layer is active and so needs quiescing
+ * @param prepare shell that shortens the pause; may be empty
+ * @param hold shell that quiesces the layer, or fails
+ * @param resumeScript shell that resumes the layer; harmless if it is not quiesced
+ */
+public record QuiesceHooks(
+    LayerName layer, Guard inUse, String prepare, String hold, String resumeScript) {}

@@ -1,0 +1,17 @@
+package io.cairn.contract.step;
+
+/**
+ * The purpose of a step, for a planner that cannot tell it from the step's subject and conditions.
+ * A step's ID is only a name.
+ */
+public enum StepRole {
+  ORDINARY,
+  /** Installs the packages that the engines need on a node. */
+  INSTALLS_PACKAGES,
+  /** Waits for the resync of an array, and adds its write-intent bitmap. */
+  ADDS_BITMAP,
+  /** Starts an export's server, as opposed to reloading it. */
+  STARTS_EXPORT,
+  /** Ends the release of an adopted cluster on a node. */
+  ENDS_RELEASE
+}

@@ -1,5 +1,0 @@
-/** The probe, diff and scripts for declared {@code files}, shared by the engines that have them. */
-@NullMarked
-package io.cairn.engine.files;
-
-import org.jspecify.annotations.NullMarked;

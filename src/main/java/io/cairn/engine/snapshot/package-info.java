@@ -1,5 +1,0 @@
-/** Snapshot names, schedules and quiescing, shared by the engines. */
-@NullMarked
-package io.cairn.engine.snapshot;
-
-import org.jspecify.annotations.NullMarked;

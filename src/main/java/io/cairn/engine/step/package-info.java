@@ -1,5 +1,0 @@
-/** The steps of a plan: commands, managed files, guards and their order. */
-@NullMarked
-package io.cairn.engine.step;
-
-import org.jspecify.annotations.NullMarked;
