@@ -31,7 +31,7 @@ public enum PortPurpose {
     return Stream.of(values())
         .filter(
             purpose ->
-                purpose == DRBD || purpose == GLUSTER
+                (purpose == DRBD || purpose == GLUSTER)
                     ? label.startsWith(purpose.label)
                     : label.equals(purpose.label))
         .findFirst()
