@@ -48,7 +48,7 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
   }
 
   List<Step> around(List<Step> others) {
-    if (facts().mounts().at(stack.mount()).isEmpty()) {
+    if (ProtectionStage.of(stack, context) == ProtectionStage.SWITCHING) {
       // an interrupted switch has stopped the services, and reading again would keep them down
       return changes(others);
     }
