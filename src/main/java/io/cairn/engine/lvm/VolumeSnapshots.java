@@ -308,6 +308,14 @@ public record VolumeSnapshots(Layer volume, NodeName node, Context context) {
                       + " restores the old contents to a separate volume.")
                   .formatted(name)));
     }
+    List<String> thick = facts().orElseThrow().thickSnapshots(layers().name(), there.get());
+    if (isThin() && !thick.isEmpty()) {
+      return Optional.of(
+          new Obstacle(
+              "LVM would remove these thick snapshots of %s on %s: %s."
+                  .formatted(volume.name(), node, String.join(", ", thick)),
+              "Copy any data that you need from them, and remove them with lvremove."));
+    }
     return isThin() ? poolTooFull() : Optional.empty();
   }
 
@@ -324,26 +332,30 @@ public record VolumeSnapshots(Layer volume, NodeName node, Context context) {
             ? create(nameOf(keep), SnapshotTags.NOW, Optional.empty(), new SnapshotCowSize.Whole())
                 + "\n"
             : "";
-    return Step.layer(volume.name(), "restore-" + name, node)
-        .says(
-            "Roll back " + volume.name() + " to snapshot " + name,
-            isThin()
-                ? "requested; the current contents are kept as snapshot " + keep
-                : "requested; the current contents are discarded")
-        .mark(PlanSymbol.CHANGE)
-        .effect(isThin() ? Effect.DISRUPTIVE : Effect.DESTRUCTIVE)
-        .guard(guards().isOurs())
-        .guard(guards().isOurs(volume.name().text(), type()))
-        .guard(guards().isSnapshot(snapshot))
-        .guard(guards().isClosed(volume.name().text()))
-        .guard(guards().isClosed(snapshot))
-        .guard(has(keep) ? guards().isSnapshot(nameOf(keep)) : guards().hasNo(nameOf(keep)))
-        .runs(
-            Command.script(keeping + replacement(snapshot).orElseGet(() -> merge(name))),
-            Command.SETTLE)
-        .check(guards().isOurs(volume.name().text(), type()))
-        .check(guards().isSnapshot(snapshot))
-        .build();
+    Step step =
+        Step.layer(volume.name(), "restore-" + name, node)
+            .says(
+                "Roll back " + volume.name() + " to snapshot " + name,
+                isThin()
+                    ? "requested; the current contents are kept as snapshot " + keep
+                    : "requested; the current contents are discarded")
+            .mark(PlanSymbol.CHANGE)
+            .effect(isThin() ? Effect.DISRUPTIVE : Effect.DESTRUCTIVE)
+            .guard(guards().isOurs())
+            .guard(guards().isOurs(volume.name().text(), type()))
+            .guard(guards().isSnapshot(snapshot))
+            .guard(guards().isClosed(volume.name().text()))
+            .guard(guards().isClosed(snapshot))
+            .guard(has(keep) ? guards().isSnapshot(nameOf(keep)) : guards().hasNo(nameOf(keep)))
+            .runs(
+                Command.script(keeping + replacement(snapshot).orElseGet(() -> merge(name))),
+                Command.SETTLE)
+            .check(guards().isOurs(volume.name().text(), type()))
+            .check(guards().isSnapshot(snapshot))
+            .build();
+    return isThin()
+        ? step.guardedBy(guards().hasNoThickSnapshotBut(volume.name().text(), List.of()))
+        : step;
   }
 
   private RestoredCopy copy() {

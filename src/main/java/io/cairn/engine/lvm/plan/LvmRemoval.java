@@ -22,6 +22,7 @@ import io.cairn.engine.lvm.state.AttachedCache;
 import io.cairn.engine.lvm.state.Lv;
 import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.lvm.state.LvmPaths;
+import io.cairn.engine.lvm.state.RestoredCopy;
 import io.cairn.engine.lvm.state.SnapshotVolume;
 import io.cairn.engine.lvm.state.VgLayers;
 import io.cairn.graph.Drbd;
@@ -112,6 +113,7 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
     Set<String> named = new HashSet<>();
     for (Layer declared : layers.all()) {
       named.add(declared.name().text());
+      named.add(new RestoredCopy(layers.name(), declared.name()).name());
       SnapshotVolume.of(declared, layers, context, facts)
           .forEach(snapshot -> named.add(snapshot.volume().name()));
       if (declared instanceof LogicalVolume volume) {
@@ -169,7 +171,9 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
         SnapshotVolume.of(layer, layers, context, facts).stream()
             .map(snapshot -> snapshot.volume().name())
             .toList();
-    if (there.isEmpty() && snapshots.isEmpty()) {
+    String copy = new RestoredCopy(layers.name(), layer.name()).name();
+    boolean hasCopy = facts.volume(layers.name(), copy).isPresent();
+    if (there.isEmpty() && snapshots.isEmpty() && !hasCopy) {
       return Optional.empty();
     }
     List<Command> commands = new ArrayList<>();
@@ -191,6 +195,10 @@ public record LvmRemoval(Layer layer, VgLayers layers, Context context) {
             .needs(VgRepair.repaired(layers.name(), node));
     if (layer instanceof ThinVolume) {
       step.needs(SnapshotUnits.ended(layer.name(), node));
+    }
+    if (hasCopy) {
+      step.guard(guards().isOurs(copy, "thin")).guard(guards().isClosed(copy));
+      commands.add(LvmCommands.removeVolume(layers.name(), copy));
     }
     for (String snapshot : snapshots) {
       step.guard(guards().isSnapshot(snapshot)).guard(guards().isClosed(snapshot));

@@ -16,7 +16,7 @@ import java.util.Set;
  */
 public record RestoredCopy(LayerName group, LayerName volume) {
   /** Neither a layer nor a snapshot can have this name. */
-  private String name() {
+  public String name() {
     return volume + "+restored";
   }
 
