@@ -13,42 +13,46 @@ const index = lunr(function () {
 });
 
 // The sections with all the words, or else with any word that begins like one. The exact phrase comes first.
-function find(words, phrase) {
+/** @type {(words: string[], phrase: RegExp) => Section[]} */
+function matching(words, phrase) {
   let hits = index.query(query => query.term(words, {presence: lunr.Query.presence.REQUIRED}));
   if (hits.length === 0) {
     hits = index.query(query => query.term(words).term(words, {wildcard: lunr.Query.wildcard.TRAILING, usePipeline: false}));
   }
-  const isExact = section => words.length > 1 && phrase.test(`${section.title} ${section.text}`);
-  return hits.map(hit => sections[hit.ref]).sort((a, b) => isExact(b) - isExact(a));
+  const isExact = (/** @type {Section} */ section) => words.length > 1 && phrase.test(`${section.title} ${section.text}`);
+  return hits.map(hit => sections[Number(hit.ref)]).sort((a, b) => Number(isExact(b)) - Number(isExact(a)));
 }
 
+/** @type {(tag: string, ...children: (Node | string)[]) => HTMLElement} */
 function element(tag, ...children) {
   const result = document.createElement(tag);
   result.append(...children);
   return result;
 }
 
+/** @type {(text: string, pattern: RegExp) => HTMLElement} */
 function excerpt(text, pattern) {
   const start = text.lastIndexOf(' ', text.search(pattern) - 60) + 1;
   const parts = text.slice(start, start + 260).split(pattern);
   return element('p', start > 0 ? '… ' : '', ...parts.map((part, i) => i % 2 ? element('mark', part) : part), ' …');
 }
 
+/** @param {string} query */
 function show(query) {
   const words = lunr.tokenizer(query).map(String);
   const phrase = new RegExp(`\\b(${words.join('\\W+')})\\b`, 'i');
   const anyWord = new RegExp(`\\b(${words.join('|')})`, 'i');
-  const found = words.length === 0 ? [] : find(words, phrase);
-  document.getElementById('count').textContent =
+  const found = words.length === 0 ? [] : matching(words, phrase);
+  document.querySelectorAll('#count')[0].textContent =
     `Sections found: ${found.length}.` + (found.length > MOST_RESULTS ? ` These are the best ${MOST_RESULTS}.` : '');
-  document.getElementById('results').replaceChildren(...found.slice(0, MOST_RESULTS).map(section => {
+  document.querySelectorAll('#results')[0].replaceChildren(...found.slice(0, MOST_RESULTS).map(section => {
     const page = titles.get(section.location.split('#')[0]);
     const link = element('a', page === section.title ? page : `${page} › ${section.title}`);
-    link.href = section.location;
+    link.setAttribute('href', section.location);
     return element('article', link, excerpt(section.text, phrase.test(section.text) ? phrase : anyWord));
   }));
 }
 
-const input = document.querySelector('input');
-input.value = new URLSearchParams(location.search).get('q') ?? '';
+const input = document.getElementsByTagName('input')[0];
+input.value = new URLSearchParams(location.search).get('q') || '';
 show(input.value);

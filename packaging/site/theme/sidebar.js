@@ -1,3 +1,6 @@
 // Scrolls the sidebar to the current page.
-const sidebar = document.querySelector('nav');
-sidebar.scrollTop = (sidebar.querySelector('[aria-current]')?.offsetTop ?? 0) - sidebar.clientHeight / 3;
+const sidebar = document.getElementsByTagName('nav')[0];
+const current = sidebar.querySelector('[aria-current]');
+if (current instanceof HTMLElement) {
+  sidebar.scrollTop = current.offsetTop - sidebar.clientHeight / 3;
+}

@@ -135,7 +135,15 @@ class ShellCheckTest {
   void passesProjectScripts() throws Exception {
     List<Path> files = new ArrayList<>();
     for (String directory :
-        List.of("", ".ci", "bin", "bench", "bench/support", "packaging", "scenarios/fixtures")) {
+        List.of(
+            "",
+            ".ci",
+            "bin",
+            "bench",
+            "bench/support",
+            "packaging",
+            "packaging/site",
+            "scenarios/fixtures")) {
       try (Stream<Path> found = Files.walk(HERE.resolve(directory), 1)) {
         files.addAll(
             found.filter(Files::isRegularFile).filter(ShellCheckTest::hasShebang).toList());
