@@ -93,10 +93,10 @@ class ThinScheduleTest {
   private static String volume(String name, String tags) {
     return """
         {"vg_name":"vg0","lv_name":"%s","lv_uuid":"u-%s","lv_attr":"Vwi-a-tz--","lv_size":"2147483648",
-        "segtype":"thin","lv_tags":"%s","pool_lv":"pool","origin":"","data_percent":"1.00",
+        "segtype":"thin","lv_tags":"%s","pool_lv":"pool","origin":"%s","data_percent":"1.00",
         "metadata_percent":"","lv_metadata_size":"","chunk_size":"0","cache_mode":"","lv_health_status":"",
         "seg_monitor":"","lv_profile":"","devices":""}"""
-        .formatted(name, name, tags);
+        .formatted(name, name, tags, name.equals("data") ? "" : "data");
   }
 
   private static String taken(String every, String stamp, String time) {
