@@ -42,7 +42,7 @@ record SourceText(
   private static final Set<String> NOUNS =
       Set.of(
           "ADDRESS", "ARRAY", "DEVICE", "DISK", "FILE", "GROUP", "HOST", "IMAGE", "LAYER", "LINE",
-          "MEMBER", "MOUNT", "NAME", "NODE", "PATH", "RULE", "SERVICE", "SIZE");
+          "MEMBER", "MOUNT", "NAME", "NODE", "PATH", "RULE", "SERVICE", "SIZE", "USER");
 
   String of(ExpressionTree tree) {
     return switch (tree) {

@@ -24,6 +24,9 @@ final class AccessRules {
   // Proxmox VE has Debian's os-release(5), so it is recognized by this package
   private static final String PROXMOX = "pve-manager";
 
+  private static final String UNVERIFIED =
+      "This may be a different server, or a man-in-the-middle attack. Cairn ran no command on it.";
+
   private AccessRules() {}
 
   /** The reasons why nodes gave no facts; one finding for all that only lack the same password. */
@@ -90,36 +93,31 @@ final class AccessRules {
   // ssh's own warning is a page of capitals, and omits the one question that matters
   private static Finding changedHostKey(
       SshTarget ssh, NodeName node, AccessFailure.ChangedHostKey key) {
-    return hostKey(
-        Code.NODE_HOST_KEY_CHANGED,
-        node,
-        "its host key has changed"
-            + key.fingerprint().map(text -> " (now " + text + ")").orElse(""),
-        "Continue only if you know the cause, such as a reinstallation of "
-            + node
-            + " or a replaced server. Read the fingerprint on its console (ssh-keygen -lf"
-            + " /etc/ssh/ssh_host_ed25519_key.pub), remove the old key, and log in once if ssh shows the same fingerprint:\n  "
-            + key.removal().orElse("ssh-keygen -R " + ssh.host())
-            + "\n  "
-            + byHand(ssh));
+    return Finding.error(Code.NODE_HOST_KEY_CHANGED)
+        .at(Location.of(node))
+        .saw(
+            "its host key has changed"
+                + key.fingerprint().map(text -> " (now " + text + ")").orElse(""),
+            "the key recorded in known_hosts")
+        .because(
+            UNVERIFIED,
+            "Continue only if you know the cause, such as a reinstallation of "
+                + node
+                + " or a replaced server. Read the fingerprint on its console (ssh-keygen -lf"
+                + " /etc/ssh/ssh_host_ed25519_key.pub), remove the old key, and log in once if ssh shows the same fingerprint:\n  "
+                + key.removal().orElse("ssh-keygen -R " + ssh.host())
+                + "\n  "
+                + byHand(ssh));
   }
 
   private static Finding unknownHostKey(SshTarget ssh, NodeName node) {
-    return hostKey(
-        Code.NODE_HOST_KEY_UNKNOWN,
-        node,
-        "its host key is not known on this computer",
-        "Log in once manually, and compare the fingerprint with the one on the console:\n  "
-            + byHand(ssh));
-  }
-
-  private static Finding hostKey(Code code, NodeName node, String seen, String correction) {
-    return Finding.error(code)
+    return Finding.error(Code.NODE_HOST_KEY_UNKNOWN)
         .at(Location.of(node))
-        .saw(seen, "the key recorded in known_hosts")
+        .saw("its host key is not known on this computer", "the key recorded in known_hosts")
         .because(
-            "This may be a different server, or a man-in-the-middle attack. Cairn ran no command on it.",
-            correction);
+            UNVERIFIED,
+            "Log in once manually, and compare the fingerprint with the one on the console:\n  "
+                + byHand(ssh));
   }
 
   private static Finding busy(NodeName node, String why) {
