@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * directories. The watcher and wget are real; a script stands in for systemd.
  */
 @Timeout(300)
+@Tag("slow")
 class AlertsTest {
   private static final List<String> NODES = List.of("node1", "node2");
   private static final String TOKEN = "/hooks/t0ken?auth=s3cret";

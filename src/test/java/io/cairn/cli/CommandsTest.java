@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Exit codes, errors, and the choice of a part, from the words typed to the marks on the nodes. */
+@Tag("slow")
 class CommandsTest {
   private final Path folder;
   private final Desk desk;

@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The files that the plans of {@link PlanCasesTest} write. Each path has one golden file, with each
  * distinct content once, below the cases and nodes that get it.
  */
+@Tag("slow")
 class InstalledFilesTest {
   private static final Path GOLDEN = Path.of("src/test/resources/golden/installed");
 

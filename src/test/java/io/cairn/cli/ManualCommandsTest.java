@@ -11,10 +11,12 @@ import java.util.SequencedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
+@Tag("slow")
 class ManualCommandsTest {
   /** A line of its own, with words on it after two blanks, or within a sentence. */
   private static final Pattern COMMAND =

@@ -17,10 +17,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** ShellCheck on the scripts that plans install, the shell resources and the project's scripts. */
+@Tag("slow")
 class ShellCheckTest {
   private static final Path HERE = Path.of("");
   private static final Path RESOURCES = Path.of("src/main/resources");

@@ -28,11 +28,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Recorded nodes, some of whose probes did not answer. */
+@Tag("slow")
 class UnansweredProbesTest {
   private static final Path CASES = Path.of("src/test/resources/cases/plan");
   private static final String WHY = "cat (process 4711) was blocked in the kernel for 10 s";

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * of failover. The golden files list what the nodes' files and the CIB then lose. The removal of
  * timers, alerts and the UPS depends on markers that are not faked; their engines test it.
  */
+@Tag("slow")
 final class OmissionTest {
   private static final Path CASES = Path.of("src/test/resources/cases/plan");
 

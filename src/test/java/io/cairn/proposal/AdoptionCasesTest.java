@@ -29,11 +29,13 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The health check and the cluster file for the surveys that {@code AdoptLabTest} recorded. */
+@Tag("slow")
 class AdoptionCasesTest {
   private static final Path CASES = Path.of("src/test/resources/cases/adopt");
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.LongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * example here; more with {@code -Dcairn.seeds=COUNT}, from {@code -Dcairn.seed=N} on.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class AnyOrderTest {
   @Test
   void resourcesOfAPair() {

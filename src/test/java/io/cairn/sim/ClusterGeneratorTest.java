@@ -8,9 +8,11 @@ import io.cairn.graph.Cluster;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is drawn is what an administrator might write: the product's own check accepts it. */
+@Tag("slow")
 final class ClusterGeneratorTest {
   private static final int SEEDS = 100;
   private static final int CHANGES = 5;

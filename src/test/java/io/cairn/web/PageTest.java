@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The page of every recorded case. */
+@Tag("slow")
 class PageTest {
   static List<Path> cases() throws IOException {
     return PlanCasesTest.cases();

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The manual's scrape configuration, the dashboard and the unit, with the programs that read them.
  */
 @Timeout(180)
+@Tag("slow")
 class ShippedFilesTest {
   private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Every example, damaged in many ways: the parser always answers, never throws, and the schema
  * refuses exactly what has an error of form.
  */
+@Tag("slow")
 class MutationTest {
   private static final Pattern WORD = Pattern.compile("[A-Za-z0-9_/.@+-]+");
 

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The planned rules in this kernel's nftables, between two network namespaces. */
 @Timeout(60)
+@Tag("slow")
 class FirewallTest {
   /**
    * web1 with its floating IP, and web2, a client and a stranger at the other end of a link.

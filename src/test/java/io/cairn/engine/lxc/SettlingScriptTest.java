@@ -8,12 +8,14 @@ import io.cairn.contract.step.Command;
 import io.cairn.graph.Lxc;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is written into a container's root file system, which has no program that works. */
+@Tag("slow")
 class SettlingScriptTest {
   private static final Lxc WEB =
       (Lxc)

@@ -8,12 +8,14 @@ import io.cairn.contract.fact.AdminState;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The real probe in a scratch system, with faked output of systemctl. */
+@Tag("slow")
 final class StartNeedsTest {
   private static final String NODE =
       """

@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The spool of the installed script, and the real wget against a receiver on loopback. */
 @Timeout(120)
+@Tag("slow")
 class DeliveryTest {
   private final WebhookReceiver receiver = new WebhookReceiver();
   private final Path directory;

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The events of resources that migrate, fall behind, or run on neither node. */
 @Timeout(120)
+@Tag("slow")
 class ResourceAlertsTest {
   private final Path directory;
 

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * What Pacemaker's own scheduler makes of the configuration, for clusters of many kinds: at the
  * start, when a node dies, when something fails, when a copy is behind (crm_simulate(8)).
  */
+@Tag("slow")
 class DecisionsTest {
   private final Path folder;
 

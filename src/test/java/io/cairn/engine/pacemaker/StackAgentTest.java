@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the monitor makes of a service and its file system. */
 @Timeout(120)
+@Tag("slow")
 class StackAgentTest {
   private static final String PRIMARY =
       "cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----";

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A service's files: the real probe and scripts in a scratch system, with an imitated systemd. */
+@Tag("slow")
 final class ServiceFilesTest {
   private static final String KEY = "/etc/app/key: { from: key, secret: true }";
   private static final String WITHHELD =
