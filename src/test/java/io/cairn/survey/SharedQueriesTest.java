@@ -34,6 +34,14 @@ final class SharedQueriesTest {
   // no tick, and so a single worker, however busy this computer is
   private static final Deadlines ONE_WORKER = new Deadlines(Duration.ofMinutes(5), 1, 1, 1, 1, 1);
 
+  private static final String STANDBY =
+      """
+      umount /srv/app*; tool lsattr 'echo "----i---- $3"'
+      sed -i 's/loaded active running/loaded inactive dead/' /usr/local/bin/systemctl
+      sed -i 's/^ActiveState=.*/ActiveState=inactive\\nLoadState=loaded/; s|/bin/app|/bin/true|g' /run/units/*
+      mkdir -p /run/systemd/system; cp /run/units/* /etc/systemd/system
+      """;
+
   private final Path directory;
 
   private record Result(Map<String, String> replies, List<String> calls) {}
@@ -71,6 +79,28 @@ final class SharedQueriesTest {
   }
 
   @Test
+  void aStandbyAsksOnceForAllItsResources() throws IOException {
+    Result result = survey(20, probes(20), STANDBY);
+
+    assertThat(Collections.frequency(result.calls(), "findmnt")).isEqualTo(2);
+    assertThat(Collections.frequency(result.calls(), "systemctl")).isEqualTo(3);
+    assertThat(result.replies().get("node:services")).doesNotContain("start ");
+  }
+
+  @Test
+  void aStandbyNamesTheResourceWhoseOmittedLayerCannotStart() throws IOException {
+    String change =
+        """
+        cd /etc/systemd/system; touch old.service; echo Wants=old.service > cairn-r2.target
+        printf 'Id=old.service\\nLoadState=masked\\n' > /run/units/old.service
+        printf 'Id=cairn-r2.target\\nLoadState=loaded\\n' > /run/units/cairn-r2.target""";
+
+    assertThat(survey(3, probes(3), STANDBY + change).replies().get("node:services"))
+        .containsOnlyOnce("start ")
+        .contains("start r2 fault old.service is masked");
+  }
+
+  @Test
   void eachProbeGetsItsOwnPartOfAnAnswer() throws IOException {
     Map<String, String> replies = survey(3, probes(3), "").replies();
 
@@ -90,6 +120,8 @@ final class SharedQueriesTest {
   @ValueSource(
       strings = {
         ":",
+        STANDBY,
+        STANDBY + "mv /srv /real; ln -s real /srv; mount -t tmpfs /dev/drbd1 /srv/app1",
         """
         ip address flush dev lo to 10.1.0.0/24; ip address add 10.1.0.110/24 dev lo
         ip address add 10.1.0.12 peer 10.1.0.13 dev lo

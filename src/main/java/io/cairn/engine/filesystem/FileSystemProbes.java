@@ -109,6 +109,7 @@ final class FileSystemProbes {
                 .forEachLineOr(
                     "set -- $line; [ \"$1\" != \"$path\" ] || source=\"$source ${2-}\"", ":")
                 .strip())
+        .withShell("isListAnswered", MOUNTS.answered())
         .withShell("printSource", FileSystemGrowth.source(layer))
         .withShell("damage", new FileSystemDamage(layer, node).probe())
         .withShell("measure", measure(layer))

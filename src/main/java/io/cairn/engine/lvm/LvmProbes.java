@@ -29,7 +29,9 @@ final class LvmProbes {
       "LVM_SUPPRESS_FD_WARNINGS=1 %s --config 'report { binary_values_as_numeric=0"
           + " mark_hidden_devices=1 list_item_separator=\",\" }%s' --all --reportformat json --units b --nosuffix --options %s";
 
-  // --all includes devices that are not physical volumes, and so shows what passes the filter
+  // --all includes devices that are not physical volumes, and so shows what passes the filter.
+  // "lvm fullreport --all" omits those, and the unused device of a duplicate PV (tools/commands.h:
+  // it lacks ENABLE_ALL_DEVS and ENABLE_DUPLICATE_DEVS).
   private static final String PV_COLUMNS =
       "pv_name,pv_uuid,vg_name,pv_attr,dev_size,pv_pe_count,pv_pe_alloc_count,pv_missing,"
           + "pv_duplicate,pv_in_use,pe_start";

@@ -56,17 +56,19 @@ record StartNeeds(Drbd resource, NodeName node, Cluster cluster) {
   static String probe(List<StartNeeds> all) {
     return all.isEmpty()
         ? ""
-        : all.stream()
-            .map(StartNeeds::survey)
-            .collect(Collectors.joining("", "\nunchecked=''\n" + FUNCTION, ""));
+        : "\n"
+            + FUNCTION
+            + Script.resource(StartNeeds.class, "start-probe.sh")
+                .with("mounts", all.getFirst().mounts())
+                .withShell(
+                    "calls",
+                    all.stream().map(StartNeeds::callOnStandby).collect(Collectors.joining("\n")))
+                .text();
   }
 
-  private String survey() {
-    return Script.resource(StartNeeds.class, "start-probe.sh")
-        .with("unit", primaryUnit())
-        .withShell("resource", resource.name())
-        .withShell("arguments", arguments())
-        .text();
+  private String callOnStandby() {
+    return "unit %s; [ \"$active\" = active ] || \"$1\" %s %s"
+        .formatted(Shell.quote(primaryUnit()), resource.name(), units());
   }
 
   String primaryUnit() {
@@ -74,12 +76,18 @@ record StartNeeds(Drbd resource, NodeName node, Cluster cluster) {
   }
 
   private String arguments() {
+    return Shell.quote(mounts()) + " " + units();
+  }
+
+  private String mounts() {
+    return cluster.bottomUpOn(node).stream()
+        .filter(layer -> layer instanceof FileSystem && !Units.startsAtBoot(layer, cluster))
+        .map(layer -> ((FileSystem) layer).mount())
+        .collect(Collectors.joining("\n"));
+  }
+
+  private String units() {
     List<String> arguments = new ArrayList<>();
-    arguments.add(
-        cluster.bottomUpOn(node).stream()
-            .filter(layer -> layer instanceof FileSystem && !Units.startsAtBoot(layer, cluster))
-            .map(layer -> ((FileSystem) layer).mount())
-            .collect(Collectors.joining("\n")));
     arguments.add(resource.name() + ":" + Units.target(resource.name()));
     layers()
         .forEach(

@@ -1,11 +1,13 @@
 ## What a standby lacks for the start of a resource's layers. Each line is "fault TEXT" if the start would fail, or
 ## "doubt TEXT" if it may. Arguments: the replicated mount points, one on each line, and then LAYER:UNIT for each layer,
-## beginning with the resource's target.
+## beginning with the resource's target. The layers of further resources may follow.
 # shellcheck disable=SC2013,SC2086 # unit names have no spaces
 mounts=$1 units=''
 shift
 ## the target also starts the layers that the cluster file omits
-for each in $(sed -n '/^Wants=cairn-boot-/d; s/^Wants=//p' "/etc/systemd/system/${1#*:}"); do
+targets=''
+for each; do case $each in "$1" | *:cairn-*.target) targets="$targets /etc/systemd/system/${each#*:}" ;; esac; done
+for each in $(sed -n '/^Wants=cairn-boot-/d; s/^Wants=//p' $targets); do
   case "$* " in *":$each "*) continue ;; esac
   for file in "/etc/systemd/system/$each.d"/cairn-state-*.conf; do [ ! -e "$file" ] || continue 2; done
   set -- "$@" "$each:$each"
