@@ -4,13 +4,21 @@ import io.cairn.contract.step.Command;
 import io.cairn.contract.step.CreationMarker;
 import io.cairn.contract.systemd.MountHolders;
 import io.cairn.contract.systemd.Units;
+import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.DevicePath;
+import io.cairn.graph.unit.Size;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The file system and mount commands. */
 final class FileSystemCommands {
+  /** About a thousand writes of DRBD's activity log. */
+  private static final Size LARGEST_DISCARD = Size.mebibytes(256 * 1024);
+
   private FileSystemCommands() {}
 
   /**
@@ -19,14 +27,15 @@ final class FileSystemCommands {
    */
   static Command make(FileSystemGuards on) {
     FileSystem layer = on.layer();
-    DevicePath device = on.device();
     String label = Label.of(layer);
     return switch (layer.format()) {
-      case BTRFS -> Command.exec("mkfs.btrfs", "--quiet", "--label", label, "--", device.text());
-      case EXT4 -> Command.exec("mkfs.ext4", "-q", "-L", label, "--", device.text());
+      case BTRFS -> mkfs(on, "--nodiscard", "mkfs.btrfs", "--quiet", "--label", label, "--");
+      case EXT4 -> mkfs(on, "-Enodiscard", "mkfs.ext4", "-q", "-L", label, "--");
       // one journal for each node, plus a spare
       case GFS2 ->
-          Command.exec(
+          mkfs(
+              on,
+              "-K",
               "mkfs.gfs2",
               "-O",
               "-q",
@@ -35,10 +44,31 @@ final class FileSystemCommands {
               "-t",
               on.context().cluster().name() + ":" + label,
               "-j",
-              Integer.toString(on.context().cluster().nodesOf(layer).size() + 1),
-              device.text());
-      case XFS -> Command.exec("mkfs.xfs", "-q", "-L", label, "--", device.text());
+              Integer.toString(on.context().cluster().nodesOf(layer).size() + 1));
+      case XFS -> mkfs(on, "-K", "mkfs.xfs", "-q", "-L", label, "--");
     };
+  }
+
+  private static Command mkfs(FileSystemGuards on, String noDiscard, String... words) {
+    List<String> argv = new ArrayList<>(List.of(words));
+    if (isSlowToDiscard(on)) {
+      argv.add(1, noDiscard);
+    }
+    argv.add(on.device().text());
+    return new Command.Exec(argv);
+  }
+
+  /**
+   * By default mkfs discards the whole device. DRBD passes that through its activity log, with a
+   * synchronous write for at most 256 MiB (drbd_int.h, {@code AL_UPDATES_PER_TRANSACTION}).
+   */
+  private static boolean isSlowToDiscard(FileSystemGuards on) {
+    Cluster cluster = on.context().cluster();
+    return cluster.downFrom(on.layer()).stream().anyMatch(Drbd.class::isInstance)
+        && on.context()
+            .size(cluster.below(on.layer(), on.node()), on.node())
+            .filter(size -> size.compareTo(LARGEST_DISCARD) > 0)
+            .isPresent();
   }
 
   /** Wipes an unfinished file system, which mkfs would refuse, and creates it again. */
