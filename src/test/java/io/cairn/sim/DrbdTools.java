@@ -315,6 +315,13 @@ final class DrbdTools {
       case "new-resource" -> Answer.ok();
       case "new-minor" -> newMinor(call.server(), words.operands().get(1));
       case "attach" -> attach(call.server(), words.operands().get(1));
+      case "check-resize" -> Answer.ok();
+      case "resize", "new-current-uuid" ->
+          DrbdFile.all(call.server()).stream()
+              .filter(file -> Integer.toString(file.minor()).equals(words.operand()))
+              .findFirst()
+              .map(file -> configured(call, verb, file.name(), words))
+              .orElseGet(() -> Answer.fail(10, "Failure: (127) Device minor not allocated"));
       default -> throw call.unknown();
     };
   }

@@ -73,9 +73,9 @@ public final class DrbdSettingsGrammar {
       case MAX_BUFFERS ->
           key(
               setting,
-              "8000",
+              "8000, or more for a resync rate above 156M",
               "16000",
-              "The memory pages for data that is received but not yet written.");
+              "The memory pages for data that is received but not yet written. Each allows a resync 20 KiB/s.");
       case MAX_EPOCH_SIZE ->
           key(setting, "8000", "16000", "The most write requests between two write barriers.");
       case SNDBUF_SIZE ->

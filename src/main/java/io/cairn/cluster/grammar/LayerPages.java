@@ -46,7 +46,7 @@ final class LayerPages {
           List.of(
               "Allocates a minor number, a port and a shared secret once, and keeps them.",
               "Creates metadata only if there is none, and skips the initial sync only if both disks are provably blank.",
-              "Derives the resync rate from the NIC's nominal speed and the disks' measured read speed, and shows the reason in the plan.",
+              "Derives the resync rates from the NIC's nominal speed and the disks, and shows the reason in the plan: see docs/limits.md, \"Large disks\".",
               "Applies changed `options` to the running resource with `drbdadm adjust`. DRBD refuses a new `al-extents` while"
                   + " writes are in flight: repeat `cairn apply` at a quiet time.",
               "Promotes the resource on the preferred node, never with force once it has held data.",

@@ -12,6 +12,7 @@ import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.KernelLog;
+import io.cairn.engine.drbd.state.LargeDisk;
 import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
@@ -29,7 +30,7 @@ import java.util.Optional;
 final class DrbdProbes {
 
   /** A disk above this size is not read in full in a survey. */
-  static final long READ_LIMIT = 16L << 30;
+  static final long READ_LIMIT = LargeDisk.LIMIT.bytes();
 
   /** The services that may bring up the addresses that DRBD needs. */
   private static final List<String> NETWORK =

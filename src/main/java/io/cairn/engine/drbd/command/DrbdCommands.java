@@ -242,27 +242,4 @@ public final class DrbdCommands {
         "[ \"$(drbdadm cstate %1$s)\" = StandAlone ] || drbdadm disconnect %1$s"
             .formatted(resource));
   }
-
-  /** Disconnected, DRBD would keep the last agreed size (drbd_nl.c, {@code drbd_new_dev_size}). */
-  public static Command resizeSingle(LayerName resource) {
-    return Command.exec("drbdadm", "--", "--assume-peer-has-space", "resize", resource.text());
-  }
-
-  /**
-   * Resizes the resource to its larger disk. DRBD refuses while the peer's resize is starting a
-   * resync (drbdsetup(8): exit 130).
-   */
-  public static Command resize(LayerName resource) {
-    return Command.script(
-        """
-        tries=0
-        until said=$(drbdadm resize %s 2>&1); do
-          tries=$((tries + 1))
-          case $said in *'during resync'*) ;; *) tries=900 ;; esac
-          [ "$tries" -lt 900 ] || { printf '%%s\\n' "$said" >&2; exit 1; }
-          progress 'waiting for the running resync to finish'
-          sleep 2
-        done"""
-            .formatted(resource));
-  }
 }

@@ -217,7 +217,7 @@ public final class DrbdConfig {
     %s    after-sb-0pri disconnect;
         after-sb-1pri disconnect;
         after-sb-2pri disconnect;
-        max-buffers 8000;
+        max-buffers %d;
         max-epoch-size 8000;
       }
     """
@@ -225,7 +225,8 @@ public final class DrbdConfig {
             isMesh ? "" : "    protocol %s;\n".formatted(options.protocol().between(one, other)),
             resource.declared().isShared() ? "    allow-two-primaries yes;\n" : "",
             ManagedFile.secretIn(DrbdPaths.secret(resource.name())),
-            isMesh ? "" : line(resource, one, other));
+            isMesh ? "" : line(resource, one, other),
+            resource.rate().buffers());
   }
 
   private static String line(Resource resource, NodeName one, NodeName other) {
@@ -290,14 +291,14 @@ public final class DrbdConfig {
     return """
       disk {
         on-io-error detach;
-    %3$s    resync-rate %1$s;
+    %3$s    resync-rate %4$s;
         c-plan-ahead 20;
         c-fill-target 1M;
         c-max-rate %1$s;
         c-min-rate %2$dK;
       }
     """
-        .formatted(rate.text(), rate.reserved(), fencing);
+        .formatted(rate.text(), rate.reserved(), fencing, rate.initialText());
   }
 
   /** Quotes a path: array names contain a colon, which ends a word in drbd.conf. */

@@ -8,7 +8,6 @@ import io.cairn.contract.step.Guard;
 import io.cairn.contract.step.LayerCondition;
 import io.cairn.contract.step.PlanSymbol;
 import io.cairn.contract.step.Step;
-import io.cairn.engine.drbd.command.DrbdCommands;
 import io.cairn.engine.drbd.state.Metadata;
 import io.cairn.graph.Below;
 import io.cairn.graph.name.DevicePath;
@@ -178,7 +177,7 @@ public record DrbdGrowth(ResourceView view, Context context) {
     return resizing(node, grown)
         .says("Grow the resource to " + grown, "its backing disk has the space")
         .guard(view.guards().hasNoPeer())
-        .runs(DrbdCommands.resizeSingle(view.name()), MetadataOffsetMarker.forget(view.name()))
+        .runs(view.bitmap(context).resizeSingle(), MetadataOffsetMarker.forget(view.name()))
         .check(hasSize(grown))
         .needs(Condition.active(view.name(), node))
         .provides(Condition.grown(view.name(), node))
@@ -195,7 +194,7 @@ public record DrbdGrowth(ResourceView view, Context context) {
         .guard(view.guards().isConnected())
         .runs(
             view.waits().sync(),
-            DrbdCommands.resize(view.name()),
+            view.bitmap(context).resize(),
             MetadataOffsetMarker.forget(view.name()))
         .check(view.guards().isConnected())
         .needs(settled(view.name()))

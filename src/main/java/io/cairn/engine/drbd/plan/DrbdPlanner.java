@@ -247,8 +247,7 @@ public final class DrbdPlanner {
     NodeName node = view.active().getFirst();
     return firstSyncStep("skip-sync", node)
         .says("Skip the initial sync", why)
-        .runs(Command.exec("drbdadm", "new-current-uuid", "--clear-bitmap", view.name() + "/0"))
-        .runs(Command.exec("drbdadm", "disconnect", view.name().text()))
+        .runs(view.bitmap(context).clearAndDisconnect())
         .runs(Command.exec("drbdadm", "connect", view.name().text()))
         .runs(view.waits().connection())
         .check(view.guards().isUpToDateOnBoth())
@@ -294,7 +293,8 @@ public final class DrbdPlanner {
                             "Wait for the full resync from %s to %s"
                                 .formatted(one.from().node(), one.to().node()))
                     .orElse("Wait until both replicas are in sync"),
-                rebuild.map(ReplicaRebuild::why).orElse("this is the initial sync"))
+                rebuild.map(ReplicaRebuild::why).orElse("this is the initial sync")
+                    + setup.resyncDuration())
             .runs(view.waits().sync())
             .check(view.guards().isUpToDateOnBoth())
             .needs(ready())

@@ -25,6 +25,7 @@ import io.cairn.engine.drbd.state.BackingContent;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.drbd.state.DrbdPaths;
+import io.cairn.engine.drbd.state.LargeDisk;
 import io.cairn.engine.drbd.state.Metadata;
 import io.cairn.engine.drbd.state.MetadataPairing;
 import io.cairn.engine.drbd.state.ReplicationLink;
@@ -292,7 +293,18 @@ final class ResourceSetup {
 
   private String rate() {
     ResyncRate rate = ResyncRate.of(view.declared(), context);
-    return rate.text() + "B/s (" + rate.why() + ")";
+    return rate.text() + "B/s (" + rate.why() + ")" + resyncDuration();
+  }
+
+  /** A clause for a step's reason; empty unless the disk is large. */
+  String resyncDuration() {
+    return LargeDisk.of(view.declared(), context)
+        .map(
+            disk ->
+                "; "
+                    + ResyncRate.of(view.declared(), context)
+                        .duration(disk, view.declared().options()))
+        .orElse("");
   }
 
   private void units(ResourceView.OnNode on, List<Command> commands, List<String> why) {

@@ -5,6 +5,7 @@ import io.cairn.contract.Context;
 import io.cairn.contract.DiskState;
 import io.cairn.contract.DrbdRole;
 import io.cairn.contract.step.Condition;
+import io.cairn.engine.drbd.command.BitmapCommands;
 import io.cairn.engine.drbd.command.DrbdGuards;
 import io.cairn.engine.drbd.command.DrbdWaits;
 import io.cairn.engine.drbd.state.BackingContent;
@@ -12,6 +13,7 @@ import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.GenerationIds;
 import io.cairn.engine.drbd.state.HolderMark;
+import io.cairn.engine.drbd.state.LargeDisk;
 import io.cairn.engine.drbd.state.Metadata;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
 import io.cairn.engine.drbd.state.ProcDrbd;
@@ -316,6 +318,10 @@ public record ResourceView(
   /** The peer of that node. */
   public NodeName peerOf(NodeName node) {
     return nodes.stream().filter(one -> !one.equals(node)).findFirst().orElse(node);
+  }
+
+  BitmapCommands bitmap(Context context) {
+    return new BitmapCommands(name(), slot.minor(), LargeDisk.of(declared, context).isPresent());
   }
 
   DrbdWaits waits() {

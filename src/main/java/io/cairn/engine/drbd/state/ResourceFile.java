@@ -131,6 +131,15 @@ public record ResourceFile(String path, String sum, String text, Meaning meaning
     return meaning.rates();
   }
 
+  /** The first value of that rate setting in KiB per second, if it has the unit K or M. */
+  Optional<Long> kibibytes(String setting) {
+    return Pattern.compile(setting + "\\s+(\\d{1,9})([KM])\\s*;")
+        .matcher(effective())
+        .results()
+        .map(found -> Long.parseLong(found.group(1)) * (found.group(2).equals("M") ? 1024 : 1))
+        .findFirst();
+  }
+
   /** The host sections, in file order. */
   public List<End> ends() {
     return END.matcher(effective())

@@ -73,4 +73,33 @@ class ResyncRateTest {
         .isEmpty();
     assertThat(new DrbdEngine().check(nodes("", "").context().cluster())).isEmpty();
   }
+
+  private static ResyncRate large(int megabits, String first, String second) {
+    Stack stack = nodes("", first);
+    stack.node("n2").reply(DrbdFacts.FILES_PROBE, second);
+    for (String node : new String[] {"n1", "n2"}) {
+      stack
+          .node(node)
+          .disk("/dev/disk/by-id/x", "4T")
+          .reply(DrbdFacts.NODE_PROBE, "link eth1 " + megabits + "\n");
+    }
+    return ResyncRate.of((Drbd) stack.layer("r0"), stack.context());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-1, 107M, 8000", "1000, 107M, 8000", "10000, 1072M, 54887", "100000, 2560M, 131072"})
+  void aLargeDiskGetsMostOfTheLinkWhetherNewOrBuilt(int megabits, String most, long buffers) {
+    ResyncRate rate = large(megabits, "", "");
+    assertThat(rate.text()).isEqualTo(most);
+    assertThat(rate.buffers()).isEqualTo(buffers);
+    assertThat(rate.reserved()).isEqualTo(rate.initial()).isLessThan(rate.kibibytes() / 3);
+    assertThat(large(megabits, BUILT, BUILT)).isEqualTo(rate);
+  }
+
+  @Test
+  void aLargeDiskKeepsTheRatesOfEitherNodeWhileTheLinkIsDown() {
+    String raised = BUILT.replace("35M;", "1072M; resync-rate 120M; c-min-rate 61440K;");
+    assertThat(large(-1, BUILT, raised))
+        .isEqualTo(new ResyncRate(1072 * 1024, 120 * 1024, 61440, "as chosen before"));
+  }
 }
