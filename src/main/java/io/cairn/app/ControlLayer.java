@@ -7,6 +7,8 @@ import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.contract.AdminStates;
 import io.cairn.contract.Context;
+import io.cairn.contract.MemoryBudget;
+import io.cairn.contract.MemoryShortage;
 import io.cairn.contract.OmittedLayers;
 import io.cairn.contract.fact.AdminState;
 import io.cairn.diagnostic.Finding;
@@ -54,6 +56,7 @@ public record ControlLayer(Invocation invocation, String name, boolean isDryRun)
         (session, control) -> {
           requireNot(AdminState.Kind.PAUSED, control);
           requireLowerLayersUnmarked(control);
+          requireMemory(control);
           return run(session, control, control.start(), started(control));
         });
   }
@@ -115,6 +118,18 @@ public record ControlLayer(Invocation invocation, String name, boolean isDryRun)
       throw new UserException(name + " stays paused, because its standby could not take over.");
     }
     return run(session, now, now.resume(), started(now));
+  }
+
+  private void requireMemory(LayerControl control) {
+    for (NodeName node : control.activeNodes()) {
+      Optional<MemoryShortage> shortage =
+          new MemoryBudget(node, control.context()).startObstacle(control.layer());
+      if (shortage.isPresent()) {
+        throw UserException.refused(
+            "starting %s needs %s.".formatted(name, shortage.get().demand()),
+            "Move or stop another guest first.");
+      }
+    }
   }
 
   private String started(LayerControl control) {

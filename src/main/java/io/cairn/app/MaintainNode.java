@@ -2,9 +2,12 @@ package io.cairn.app;
 
 import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
+import io.cairn.app.session.Approval;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.contract.Context;
+import io.cairn.contract.MemoryBudget;
+import io.cairn.contract.MemoryShortage;
 import io.cairn.contract.OmittedLayers;
 import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.graph.Drbd;
@@ -16,7 +19,9 @@ import io.cairn.plan.Plan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -24,7 +29,12 @@ import java.util.Set;
 public record MaintainNode(Invocation invocation, String name, boolean offline) {
   public Result begin() {
     try (Session session = invocation.changing("cairn maintain " + name)) {
-      Result result = evacuate(session, session.node(name), MoveLayer.mode(offline));
+      Result result =
+          evacuate(
+              session,
+              session.node(name),
+              MoveLayer.mode(offline),
+              Approval.ofShortage(invocation.yes(), invocation.frontend().approver().isAttended()));
       if (result == Result.DONE) {
         session.say(
             "%1$s runs nothing that another node can run. Afterwards: cairn maintain %1$s --done"
@@ -45,6 +55,11 @@ public record MaintainNode(Invocation invocation, String name, boolean offline) 
   }
 
   static Result evacuate(Session session, NodeName node, Move.Mode mode) {
+    return evacuate(session, node, mode, new Approval.NotNeeded());
+  }
+
+  private static Result evacuate(
+      Session session, NodeName node, Move.Mode mode, Approval ofShortage) {
     Context context = session.survey();
     Optional<String> needed = PacemakerOperations.whyNeededForQuorum(node, context);
     if (needed.isPresent()) {
@@ -58,7 +73,15 @@ public record MaintainNode(Invocation invocation, String name, boolean offline) 
           "%s. That resource is not in the cluster file. Nothing was changed.\n%s"
               .formatted(stays.get(), OmittedLayers.CORRECTION));
     }
+    List<MemoryShortage> shortages = shortages(context, node);
     session.expect(() -> evacuationPlans(session, context, node, mode));
+    if (!shortages.isEmpty()) {
+      shortages.forEach(shortage -> session.say(shortage.notice()));
+      if (!ofShortage.isGiven()) {
+        session.say("This is the first move. Any others follow without a question.");
+        session.require(ofShortage, evacuationPlans(session, context, node, mode).getFirst());
+      }
+    }
     for (Drbd resource : Recovery.inUse(context, node)) {
       // an earlier move may have included it; Pacemaker stops a dual-primary one at standby
       Context now = session.survey();
@@ -72,6 +95,28 @@ public record MaintainNode(Invocation invocation, String name, boolean offline) 
     }
     Result addresses = new MoveAddress(session).evacuate(node, context);
     return addresses == Result.DONE ? Result.of(standby(session, node, true)) : addresses;
+  }
+
+  /** Sums all moves, since each alone may fit. Refuses if a running guest would stay off. */
+  static List<MemoryShortage> shortages(Context context, NodeName node) {
+    Map<NodeName, List<Drbd>> arriving = new LinkedHashMap<>();
+    for (Drbd resource : Recovery.inUse(context, node)) {
+      context.cluster().nodesOf(resource).stream()
+          .filter(other -> !other.equals(node) && !resource.isShared())
+          .findFirst()
+          .ifPresent(to -> arriving.computeIfAbsent(to, _ -> new ArrayList<>()).add(resource));
+    }
+    List<MemoryShortage> shortages = new ArrayList<>();
+    arriving.forEach(
+        (to, resources) -> {
+          MemoryBudget budget = new MemoryBudget(to, context);
+          Optional<Refusal> refusal = budget.moveObstacle(resources).map(Move::withoutMemory);
+          if (refusal.isPresent()) {
+            throw UserException.refused(refusal.get().why(), refusal.get().correction());
+          }
+          budget.with(resources).ifPresent(shortages::add);
+        });
+    return shortages;
   }
 
   /** The plans of {@link #evacuate}, as far as that survey shows them. */

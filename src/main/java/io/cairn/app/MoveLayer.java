@@ -51,9 +51,11 @@ public record MoveLayer(Invocation invocation, String layer, String node, boolea
         case Refusal(var why, var correction) -> throw UserException.refused(why, correction);
         case Move.Feasibility.Possible move -> {
           move.notices().forEach(session::say);
+          boolean attended = invocation.frontend().approver().isAttended();
           session.require(
-              Approval.ofInterruption(
-                  move.plan(), invocation.yes(), invocation.frontend().approver().isAttended()),
+              move.shortage().isPresent()
+                  ? Approval.ofShortage(invocation.yes(), attended)
+                  : Approval.ofInterruption(move.plan(), invocation.yes(), attended),
               move.plan());
           yield runApproved(session, move);
         }

@@ -370,6 +370,10 @@ public enum Code implements MessageCode {
   NODE_UPGRADE_UNFINISHED("NODE-23", PREVENTED, "A release upgrade is unfinished"),
   NODE_CANNOT_START("NODE-24", PREVENTED, "A standby cannot start a layer"),
   NODE_MAY_NOT_START("NODE-25", UNCERTAIN, "A standby may be unable to start a layer"),
+  NODE_NO_ROOM_TO_TAKE_OVER("NODE-26", POSSIBLE, "A node has too little memory to take over"),
+  NODE_MEMORY_EXCEEDED("NODE-27", POSSIBLE, "A node has too little memory for its guests"),
+  NODE_GUEST_WOULD_NOT_RESTART(
+      "NODE-28", POSSIBLE, "A running guest would have no memory to restart"),
   NODE_OMITTED_LAYERS("NODE-40", POSSIBLE, "Layers on the node are not in the cluster file"),
   NODE_OMISSION_REFUSED(
       "NODE-41", POSSIBLE, "The cluster file omits a layer that a plan would break"),

@@ -234,7 +234,7 @@ public final class Cluster {
     return nodesOf(resource).size() == 1;
   }
 
-  /** The settings of automatic failover. */
+  /** The settings of failover. */
   public FailoverPolicy policy() {
     return policy;
   }

@@ -2,6 +2,7 @@ package io.cairn.graph;
 
 import io.cairn.graph.name.NetworkName;
 import io.cairn.graph.net.Subnet;
+import io.cairn.graph.unit.Size;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +13,14 @@ public sealed interface Guest extends TopLayer permits Lxc, VirtualMachine {
 
   /** Its address with prefix length in that network. */
   Optional<Subnet> address();
+
+  /** A VM's memory, or a container's limit. */
+  default Optional<Size> declaredMemory() {
+    return switch (this) {
+      case Lxc container -> container.memory();
+      case VirtualMachine vm -> Optional.of(vm.memory());
+    };
+  }
 
   /** All its NICs, that one first. */
   default List<GuestNic> nics() {

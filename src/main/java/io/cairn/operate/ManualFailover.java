@@ -1,6 +1,8 @@
 package io.cairn.operate;
 
 import io.cairn.contract.Context;
+import io.cairn.contract.MemoryBudget;
+import io.cairn.contract.MemoryShortage;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.LastContact;
 import io.cairn.engine.drbd.state.ReplicaHistory;
@@ -334,7 +336,11 @@ public final class ManualFailover {
   /** The rules of every engine run here, and a bug in one of them must not prevent a failover. */
   private static List<String> doubts(Context context, Drbd resource, NodeName to) {
     try {
-      return TakeoverObstacles.of(context).warnings(resource, to).toList();
+      return Stream.concat(
+              TakeoverObstacles.of(context).warnings(resource, to),
+              new MemoryBudget(to, context)
+                  .with(List.of(resource)).map(MemoryShortage::notice).stream())
+          .toList();
     } catch (RuntimeException e) {
       return List.of(
           "The layers on %s were not checked: %s. This is a bug in Cairn.".formatted(to, e));

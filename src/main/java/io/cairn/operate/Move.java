@@ -3,6 +3,8 @@ package io.cairn.operate;
 import io.cairn.contract.Context;
 import io.cairn.contract.Health;
 import io.cairn.contract.LayerState;
+import io.cairn.contract.MemoryBudget;
+import io.cairn.contract.MemoryShortage;
 import io.cairn.contract.step.Guard;
 import io.cairn.contract.step.Step;
 import io.cairn.contract.step.StepRole;
@@ -44,7 +46,8 @@ public final class Move {
         List<ResourceRelocation> shifts,
         Plan plan,
         Optional<VmMove> vm,
-        List<String> doubts)
+        List<String> doubts,
+        Optional<MemoryShortage> shortage)
         implements Feasibility {
       public Possible {
         shifts = List.copyOf(shifts);
@@ -53,7 +56,12 @@ public final class Move {
 
       /** The sentences to show before the move. */
       public List<String> notices() {
-        return Stream.concat(doubts.stream(), restartNotice().stream()).toList();
+        return Stream.of(
+                doubts.stream(),
+                shortage.map(MemoryShortage::notice).stream(),
+                restartNotice().stream())
+            .flatMap(each -> each)
+            .toList();
       }
 
       /** The sentence that says why a VM is not migrated live. */
@@ -137,8 +145,20 @@ public final class Move {
     }
     // in a split group, the named resource may be on the target already
     Drbd moving = group.hasSeveral() ? shifts.getFirst().resource() : base;
+    Optional<MemoryShortage> shortage = new MemoryBudget(to, context).moveObstacle(List.of(base));
+    if (shortage.isPresent()) {
+      return withoutMemory(shortage.get());
+    }
     return checked(
         context, moving, ResourceRelocation.primaries(context, moving).getFirst(), shifts, mode);
+  }
+
+  /** The refusal of a move after which a running guest would stay off. */
+  public static Refusal withoutMemory(MemoryShortage shortage) {
+    return new Refusal(
+        "%s would not start: the move needs %s."
+            .formatted(shortage.off().getFirst().name(), shortage.demand()),
+        "Stop a guest first, with 'cairn stop NAME'. Or set 'memory: { overcommit: SIZE }', and apply.");
   }
 
   /** The node to which Pacemaker returns the layer when it is moved away from there. */
@@ -230,7 +250,14 @@ public final class Move {
         .orElseGet(
             () ->
                 new Feasibility.Possible(
-                    base, from, to, shifts, guarded, vm, obstacles.warnings(base, to).toList()));
+                    base,
+                    from,
+                    to,
+                    shifts,
+                    guarded,
+                    vm,
+                    obstacles.warnings(base, to).toList(),
+                    new MemoryBudget(to, context).with(List.of(base))));
   }
 
   private static Feasibility impossible(Finding found) {

@@ -2,6 +2,7 @@ package io.cairn.operate;
 
 import io.cairn.contract.Context;
 import io.cairn.contract.LayerState;
+import io.cairn.contract.MemoryBudget;
 import io.cairn.contract.Quiescable;
 import io.cairn.contract.step.Command;
 import io.cairn.contract.step.PlanSymbol;
@@ -145,10 +146,11 @@ public record ResourceRelocation(Drbd resource, NodeName from, NodeName to, List
     return Plan.of(steps);
   }
 
-  /** The layers to start: those that do not yield to something active there. */
+  /** The layers to start: those that have memory, and do not yield to something active there. */
   static List<Step> starts(Context context, List<Layer> layers, NodeName node) {
     return layers.stream()
         .filter(layer -> context.yieldsTo(layer, node).isEmpty())
+        .filter(layer -> !new MemoryBudget(node, context).keepsOff(layer))
         .flatMap(layer -> context.start(layer, node).stream())
         .toList();
   }

@@ -77,7 +77,8 @@ class StoppedMoveTest {
                 move.shifts(),
                 Plan.of(List.of(flush)).then(move.plan()),
                 move.vm(),
-                move.doubts()));
+                move.doubts(),
+                move.shortage()));
 
     assertThat(outcome).isInstanceOf(Move.Outcome.NotBegun.class);
     assertThat(desk.marks("node1")).contains("mysql.active", "store1.active", "r0.active");

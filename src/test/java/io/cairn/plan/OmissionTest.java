@@ -217,6 +217,21 @@ final class OmissionTest {
             + "\n");
   }
 
+  /** Not in the walk, where the file would be invalid without the layer that has priority. */
+  @ParameterizedTest
+  @ValueSource(strings = {"priority", "memory"})
+  void interruptsNoGuestWithoutAKeyAboutMemory(String key, @TempDir Path scratch) throws Exception {
+    String name = "machine/applied";
+    ClusterTree file = file(name).with("{ priority: [web], memory: { reserve: 64M } }");
+    AppliedFiles nodes = applied(name, file, scratch);
+    Set<String> anyway = losses(nodes.seenWith(file.cluster().orElseThrow()), nodes);
+
+    Golden.check(
+        "omission/" + key + ".txt",
+        outcome(nodes.seenWith(file.withoutKey(key).cluster().orElseThrow()), nodes, anyway)
+            + "\n");
+  }
+
   @Test
   void instancesAreInvalidWithoutTheirProvider() throws IOException {
     ClusterTree file = ClusterTree.of(Files.readString(Path.of("examples/reference/a4-gfs2.yaml")));
@@ -228,7 +243,7 @@ final class OmissionTest {
   @Test
   void walksEveryKey() throws IOException {
     // these have the tests above
-    Set<String> keys = new TreeSet<>(Set.of("adopt", "protect", "provider"));
+    Set<String> keys = new TreeSet<>(Set.of("adopt", "protect", "provider", "priority", "memory"));
     for (String name : cases()) {
       keys.addAll(file(name).keys());
     }

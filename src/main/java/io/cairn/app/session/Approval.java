@@ -44,6 +44,11 @@ public sealed interface Approval {
     return interrupts && attended && !given ? new Asked(false) : new NotNeeded();
   }
 
+  /** The approval for a move to a node with too little memory, even if it interrupts nothing. */
+  static Approval ofShortage(boolean given, boolean attended) {
+    return attended && !given ? new Asked(false) : new NotNeeded();
+  }
+
   /** Whether the command line has the confirmation, or none is needed. */
   default boolean isGiven() {
     return switch (this) {

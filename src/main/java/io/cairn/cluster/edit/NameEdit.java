@@ -45,6 +45,7 @@ public final class NameEdit {
   private String of(Draft draft) {
     replace(draft.file().fields("layers").orElseThrow().spot(from), to);
     draft.layers().values().forEach(this::references);
+    draft.file().words("priority").ifPresent(words -> words.all().forEach(this::reference));
     previousName(draft.layer(from));
     StringBuilder edited = new StringBuilder();
     int done = 0;

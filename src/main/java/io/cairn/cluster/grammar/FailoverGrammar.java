@@ -1,10 +1,12 @@
 package io.cairn.cluster.grammar;
 
 import io.cairn.cluster.yaml.Value;
+import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.node.Fence;
 import io.cairn.graph.node.Fencing;
 import io.cairn.graph.policy.FailoverPolicy;
+import io.cairn.graph.policy.MemoryPolicy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -121,13 +123,52 @@ public final class FailoverGrammar {
           "With `failover: automatic`: whether a DRBD resource fails back to its `prefer` node once that replica is up to date.",
           "true");
 
+  static final Key PRIORITY =
+      Key.optional(
+          "priority",
+          new Shape.ListOf(TextRule.LAYER_NAME),
+          "none; a lack of memory is only a warning",
+          "The layers that start first after a failover, the most important first. With this key, a container or VM that does not fit into a node's memory stays off.",
+          "[mysql, web]");
+
+  public static final Form MEMORY_FORM =
+      Form.of(
+          Key.optional(
+              "reserve",
+              new Shape.Text(TextRule.SIZE),
+              "a tenth of the node's memory, at most 4G",
+              "The memory for the system, and for all workloads without a `memory` key.",
+              "8G"),
+          Key.optional(
+              "overcommit",
+              new Shape.Text(TextRule.SIZE),
+              "none",
+              "By how much the containers and VMs of a node may exceed the rest of its memory. Ignored under Xen.",
+              "16G"));
+
+  static final Key MEMORY =
+      Key.optional(
+          "memory",
+          new Shape.Fields(MEMORY_FORM),
+          "the default reserve, and no overcommitment",
+          "How much of each node's memory its containers and VMs may have.",
+          "{ reserve: 8G }");
+
   private FailoverGrammar() {}
 
   static FailoverPolicy policy(Value.Fields file) {
     return new FailoverPolicy(
         file.word("witness").map(word -> new NodeName(word.text())),
         file.word("node-timeout").map(word -> duration(word.text())),
-        file.word("failback").filter(word -> FieldValues.isTrue(word.text())).isPresent());
+        file.word("failback").filter(word -> FieldValues.isTrue(word.text())).isPresent(),
+        FieldValues.texts(file, "priority").stream().map(LayerName::new).toList(),
+        file.fields("memory").map(FailoverGrammar::memory).orElse(MemoryPolicy.DEFAULT));
+  }
+
+  private static MemoryPolicy memory(Value.Fields memory) {
+    return new MemoryPolicy(
+        FieldValues.size(memory, "reserve"),
+        FieldValues.size(memory, "overcommit").orElse(MemoryPolicy.DEFAULT.overcommit()));
   }
 
   /** Parses a text that {@link TextRule#NODE_TIMEOUT} resembles. */

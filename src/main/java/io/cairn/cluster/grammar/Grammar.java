@@ -263,6 +263,8 @@ public final class Grammar {
               FailoverGrammar.WITNESS,
               FailoverGrammar.NODE_TIMEOUT,
               FailoverGrammar.FAILBACK,
+              FailoverGrammar.PRIORITY,
+              FailoverGrammar.MEMORY,
               Key.optional(
                   "adopt",
                   new Shape.Flag(),

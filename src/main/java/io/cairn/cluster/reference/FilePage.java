@@ -143,6 +143,8 @@ final class FilePage {
         + PageWriter.keys(Grammar.OPENSTACK)
         + "\nThe keys of a cloud volume:\n\n"
         + PageWriter.keys(Grammar.VOLUME)
+        + "\n## Memory\n\n"
+        + PageWriter.keys(FailoverGrammar.MEMORY_FORM)
         + "\n## The lab\n\n"
         + PageWriter.keys(Grammar.LAB);
   }

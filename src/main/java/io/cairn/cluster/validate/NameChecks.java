@@ -33,6 +33,11 @@ final class NameChecks {
     draft.layers().values().forEach(this::layer);
     draft.networks().values().forEach(this::network);
     draft.file().fields("ups").flatMap(ups -> ups.word("node")).ifPresent(this::node);
+    draft
+        .file()
+        .words("priority")
+        .ifPresent(
+            words -> words.all().forEach(word -> resolve(word, "layers", draft.layerNames())));
     previousNames();
     for (String part : new String[] {"nodes", "networks", "layers"}) {
       draft.file().fields(part).ifPresent(this::caseOnly);

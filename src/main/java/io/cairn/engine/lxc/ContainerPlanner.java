@@ -1,6 +1,7 @@
 package io.cairn.engine.lxc;
 
 import io.cairn.contract.Context;
+import io.cairn.contract.MemoryBudget;
 import io.cairn.contract.fact.NodeFacts;
 import io.cairn.contract.readiness.ReadyState;
 import io.cairn.contract.step.Command;
@@ -49,6 +50,9 @@ final class ContainerPlanner {
       root().ifPresent(steps::add);
       restrict().ifPresent(steps::add);
       configure().ifPresent(steps::add);
+      if (new MemoryBudget(node, context).keepsOff(layer)) {
+        return steps;
+      }
       List<Step> contents = contents();
       steps.addAll(run(new ContainerLifecycle(layer, node, context, !contents.isEmpty())));
       steps.addAll(contents);

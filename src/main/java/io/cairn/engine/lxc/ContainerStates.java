@@ -4,6 +4,7 @@ import io.cairn.contract.Activity;
 import io.cairn.contract.Context;
 import io.cairn.contract.Health;
 import io.cairn.contract.LayerState;
+import io.cairn.contract.MemoryBudget;
 import io.cairn.contract.fact.NodeFacts;
 import io.cairn.contract.snapshot.SnapshotTimers;
 import io.cairn.contract.systemd.Units;
@@ -92,6 +93,10 @@ final class ContainerStates {
               Activity.idle("not prepared"),
               "its systemd unit is not installed")
           : state(node, Health.OK, Activity.STANDBY, resting(node).orElse(place));
+    }
+    if (seen.root() == ContainerFacts.Root.WHOLE
+        && new MemoryBudget(node, context).keepsOff(layer)) {
+      return state(node, Health.FAILED, Activity.idle("stopped"), "too little memory is left");
     }
     return switch (seen.root()) {
       case ABSENT -> state(node, Health.ABSENT, Activity.ABSENT, "not created yet");

@@ -1,6 +1,7 @@
 package io.cairn.engine.lxc;
 
 import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.systemd.Admission;
 import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Lxc;
@@ -37,6 +38,7 @@ final class ContainerUnit {
     text.append("AssertPathIsMountPoint=").append(place.mount()).append('\n');
     text.append(service(layer, place));
     text.append(Units.unlessYielding(layer, cluster));
+    text.append(Admission.condition(layer, cluster));
     text.append(Units.install(layer, cluster));
     return ManagedFile.whole(Units.path(name(layer)), text.toString());
   }

@@ -2,6 +2,7 @@ package io.cairn.engine.lxc;
 
 import io.cairn.contract.Activatable;
 import io.cairn.contract.Context;
+import io.cairn.contract.GuestEngine;
 import io.cairn.contract.LayerGuide;
 import io.cairn.contract.LayerState;
 import io.cairn.contract.Requirements;
@@ -28,7 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The engine for LXC system containers. */
-public final class LxcEngine implements Activatable, Workload, Monitored {
+public final class LxcEngine implements Activatable, Workload, GuestEngine, Monitored {
   private static final String IDS = "container ids";
 
   @Override
@@ -67,6 +68,14 @@ public final class LxcEngine implements Activatable, Workload, Monitored {
     Lxc container = container(layer);
     return LxcShell.ready(container)
         .map(test -> ReadinessProbe.healthCheck(container, test, cluster));
+  }
+
+  @Override
+  public boolean isUp(Layer layer, NodeName node, Context context) {
+    return context
+        .facts(node)
+        .filter(facts -> ContainerFacts.of((Lxc) layer, node, context, facts).isUp())
+        .isPresent();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.cairn.engine.machine;
 import io.cairn.contract.Activatable;
 import io.cairn.contract.Context;
 import io.cairn.contract.FailbackCheck;
+import io.cairn.contract.GuestEngine;
 import io.cairn.contract.LayerGuide;
 import io.cairn.contract.LayerState;
 import io.cairn.contract.Quiescable;
@@ -11,6 +12,7 @@ import io.cairn.contract.Requirements;
 import io.cairn.contract.Workload;
 import io.cairn.contract.fact.NodeFacts;
 import io.cairn.contract.fact.Probe;
+import io.cairn.contract.fact.XenMemory;
 import io.cairn.contract.readiness.HealthCheck;
 import io.cairn.contract.readiness.Monitored;
 import io.cairn.contract.readiness.ReadinessProbe;
@@ -32,7 +34,7 @@ import java.util.stream.Stream;
 
 /** The engine for virtual machines. */
 public final class VmEngine
-    implements Activatable, Workload, Quiescable, Monitored, FailbackCheck.Source {
+    implements Activatable, Workload, GuestEngine, Quiescable, Monitored, FailbackCheck.Source {
   @Override
   public String name() {
     return "kvm";
@@ -105,6 +107,21 @@ public final class VmEngine
         .filter(
             facts -> !Hypervisor.of(machine, context.cluster()).isReady(VmFacts.of(machine, facts)))
         .isPresent();
+  }
+
+  @Override
+  public boolean isUp(Layer layer, NodeName node, Context context) {
+    return context
+        .facts(node)
+        .filter(facts -> VmFacts.of(machine(layer), facts).isUp())
+        .isPresent();
+  }
+
+  @Override
+  public Optional<XenMemory> xenMemory(Layer layer, NodeFacts facts) {
+    return facts
+        .reply(VmProbes.machine(machine(layer)))
+        .flatMap(reply -> XenMemory.parse(reply.out().lines().toList()));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.cairn.engine.machine;
 
 import io.cairn.contract.Context;
+import io.cairn.contract.MemoryBudget;
 import io.cairn.contract.fact.NodeFacts;
 import io.cairn.contract.step.Command;
 import io.cairn.contract.step.Condition;
@@ -42,7 +43,7 @@ record VmPlanner(VirtualMachine layer, NodeName node, Context context, NodeFacts
     restrict().ifPresent(steps::add);
     if (!seen.isUp()) {
       create().ifPresent(steps::add);
-      if (hypervisor().isReady(seen)) {
+      if (hypervisor().isReady(seen) && !new MemoryBudget(node, context).keepsOff(layer)) {
         steps.add(run.start("the VM is not running"));
       }
     } else if (context.isPausedBelow(layer, node)) {

@@ -4,6 +4,7 @@ import io.cairn.contract.Activity;
 import io.cairn.contract.Context;
 import io.cairn.contract.Health;
 import io.cairn.contract.LayerState;
+import io.cairn.contract.MemoryBudget;
 import io.cairn.contract.fact.NodeFacts;
 import io.cairn.contract.readiness.ReadyState;
 import io.cairn.diagnostic.Code;
@@ -60,6 +61,10 @@ record VmStates(VirtualMachine layer, Context context) {
     }
     if (!isWanted) {
       return state(node, Health.OK, Activity.STANDBY, resting(node).orElse(""), findings);
+    }
+    if (new MemoryBudget(node, context).keepsOff(layer)) {
+      return state(
+          node, Health.FAILED, Activity.idle("stopped"), "too little memory is left", findings);
     }
     return switch (seen.unitState()) {
       case "activating" -> state(node, Health.BUSY, Activity.inUse("starting"), "", findings);

@@ -1,6 +1,7 @@
 package io.cairn.engine.machine;
 
 import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.systemd.Admission;
 import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystem;
@@ -34,6 +35,7 @@ final class VmUnit {
     }
     text.append(service(layer, hypervisor));
     text.append(Units.unlessYielding(layer, cluster));
+    text.append(Admission.condition(layer, cluster));
     text.append(Units.install(layer, cluster));
     return ManagedFile.whole(Units.path(name(layer, cluster)), text.toString());
   }

@@ -1,6 +1,7 @@
 package io.cairn.engine.machine;
 
 import io.cairn.contract.Context;
+import io.cairn.contract.fact.XenMemory;
 import io.cairn.contract.step.Command;
 import io.cairn.contract.step.Guard;
 import io.cairn.contract.step.ManagedFile;
@@ -127,6 +128,7 @@ record Xen(VirtualMachine layer, Cluster cluster) implements Hypervisor {
             [ ! -e @config@ ] || echo "defined $(sed -n 's/^uuid = "\\(.*\\)"$/\\1/p' @config@ | grep . || echo unknown)"
             [ ! -e /etc/xen/auto/@name@.cfg ] || echo 'autostart yes'
             if grep --quiet --no-messages control_d /proc/xen/capabilities; then
+              @memory@
               echo 'processor yes'; grep --quiet hvm- /sys/hypervisor/properties/capabilities
             else grep --quiet --word-regexp -e vmx -e svm /proc/cpuinfo; fi
             [ $? != 1 ] || echo 'hvm no'
@@ -134,6 +136,7 @@ record Xen(VirtualMachine layer, Cluster cluster) implements Hypervisor {
             state=$(sh @script@ state @name@ 2> /dev/null)
             [ -z "$state" ] || echo "state $state\"""")
         .withShell("config", path())
+        .withShell("memory", XenMemory.PROBE)
         .withShell("name", layer.name())
         .withShell("script", XenScript.PATH)
         .withShell("localImages", Shell.join(VmImage.of(layer.image()).localFiles()))

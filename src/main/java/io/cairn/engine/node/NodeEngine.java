@@ -63,6 +63,9 @@ public final class NodeEngine implements Alerting, FailbackCheck.Source {
                 steps.addAll(PackagePlanner.plan(context, node, facts, needs));
                 steps.addAll(HostsPlanner.plan(context, node, facts));
                 steps.addAll(TimePlanner.plan(context, node, facts));
+                AdmissionScript.on(node, context.cluster())
+                    .flatMap(script -> script.step(facts))
+                    .ifPresent(steps::add);
               });
     }
     return List.copyOf(steps);
@@ -120,6 +123,7 @@ public final class NodeEngine implements Alerting, FailbackCheck.Source {
           .facts(node)
           .ifPresent(facts -> findings.addAll(NodeRules.check(context, node, facts, needs)));
       findings.addAll(new OmissionRules(node, context).all());
+      findings.addAll(new MemoryRules(node, context).all());
       ReleaseMarker.unfinished(context, node).ifPresent(findings::add);
     }
     AccessRules.untried(context, needs).ifPresent(findings::add);

@@ -69,6 +69,7 @@ final class NodeProbes {
     }
     probes.add(Probe.file(HOSTS));
     probes.add(Probe.file(ChronyConfig.PATH));
+    AdmissionScript.on(node, cluster).ifPresent(script -> probes.add(script.file().probe()));
     return List.copyOf(probes);
   }
 

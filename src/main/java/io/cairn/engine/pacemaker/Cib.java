@@ -2,6 +2,7 @@ package io.cairn.engine.pacemaker;
 
 import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;
+import io.cairn.graph.Priorities;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -177,6 +178,7 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
       }
       all.addAll(bans(resource));
       group(resource).before(resource).ifPresent(first -> all.addAll(follows(resource, first)));
+      all.addAll(afterMoreImportant(resource));
       // optional: a restart of the node agent must not restart the stack
       all.add(
           CibElement.of(
@@ -193,6 +195,34 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
               "false"));
     }
     return all;
+  }
+
+  /**
+   * An optional order holds only between two starts of one transition, so it stops nothing, and is
+   * needed for each pair ("Pacemaker Explained", "Optional and mandatory ordering"). There is no
+   * utilization: the scheduler would stop a running resource for a displaced one
+   * (pcmk_sched_resource.c, cmp_resources).
+   */
+  private List<CibElement> afterMoreImportant(Drbd resource) {
+    Priorities priorities = new Priorities(members.cluster());
+    int rank = priorities.rank(resource);
+    return members.resources().stream()
+        .filter(first -> priorities.rank(first) < rank)
+        .map(
+            first ->
+                CibElement.of(
+                    "rsc_order",
+                    "id",
+                    id(resource) + "-outranked-by-" + first.name(),
+                    "first",
+                    placed(first),
+                    "then",
+                    placed(resource),
+                    "kind",
+                    "Optional",
+                    "symmetrical",
+                    "false"))
+        .toList();
   }
 
   private DrbdGroup group(Drbd resource) {

@@ -2,6 +2,8 @@ package io.cairn.view.explain;
 
 import static io.cairn.view.explain.FailureWords.joined;
 
+import io.cairn.contract.MemoryBudget;
+import io.cairn.contract.MemoryShortage;
 import io.cairn.diagnostic.Code;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
@@ -67,6 +69,13 @@ record ResourceOutage(Baseline baseline, PacemakerPrediction pacemaker, Drbd res
       return is(Outcome.STOPS, "No other replica is known to be up to date.");
     }
     NodeName next = left.getFirst();
+    Optional<MemoryShortage> shortage = budget(next).flatMap(it -> it.without(lost));
+    return withShortage(failover(fault, left), shortage);
+  }
+
+  private Consequence failover(Fault fault, List<NodeName> left) {
+    NodeName lost = fault.node();
+    NodeName next = left.getFirst();
     String command = "Run `cairn failover %s %s`.".formatted(resource.name(), next) + warning(next);
     String afterwards = lostWrites(lost, next) + yielding(next) + replicas(left);
     if (!isManaged(lost) || !isManaged(next)) {
@@ -81,6 +90,37 @@ record ResourceOutage(Baseline baseline, PacemakerPrediction pacemaker, Drbd res
                     "Nothing fails over, because " + why + ". " + command + afterwards))
         .orElseGet(
             () -> takeover(lost + " is fenced, and " + next + " takes over." + afterwards, next));
+  }
+
+  /** Empty without a survey: the file does not say how much memory a node has. */
+  private Optional<MemoryBudget> budget(NodeName next) {
+    return baseline.obstacles().map(all -> new MemoryBudget(next, all.context()));
+  }
+
+  private Consequence withShortage(Consequence takeover, Optional<MemoryShortage> shortage) {
+    return shortage
+        .filter(
+            found ->
+                found.off().isEmpty() || found.off().stream().anyMatch(takeover.layers()::contains))
+        .map(
+            found -> {
+              Outcome atRisk =
+                  takeover.outcome().isOutage() ? takeover.outcome() : Outcome.UNCERTAIN;
+              return is(
+                  found.off().isEmpty() ? atRisk : Outcome.STOPS,
+                  takeover.text() + " " + found.notice());
+            })
+        .orElse(takeover);
+  }
+
+  /** The resources that leave a node with that disk. */
+  private List<Drbd> over(Fault.Disk disk) {
+    return baseline.impact(disk).holds().stream()
+        .flatMap(layer -> cluster().upFrom(layer).stream())
+        .filter(Drbd.class::isInstance)
+        .map(Drbd.class::cast)
+        .filter(each -> baseline.isActive(each, disk.node()))
+        .toList();
   }
 
   private String warning(NodeName next) {
@@ -156,8 +196,11 @@ record ResourceOutage(Baseline baseline, PacemakerPrediction pacemaker, Drbd res
     String served = "DRBD serves I/O from the replica on " + next;
     return Optional.of(
         isManaged(node)
-            ? takeover(
-                served + ", and the resource moves there." + yielding(next) + replicas(left), next)
+            ? withShortage(
+                takeover(
+                    served + ", and the resource moves there." + yielding(next) + replicas(left),
+                    next),
+                budget(next).flatMap(it -> it.with(over(disk))))
             : continues(active, " " + served + ".", left));
   }
 
@@ -216,7 +259,9 @@ record ResourceOutage(Baseline baseline, PacemakerPrediction pacemaker, Drbd res
     NodeName next = others.getFirst();
     if (isManaged(link.node()) && isManaged(next)) {
       return isWatched(link)
-          ? takeover(lost + ", so the resource moves to " + next + "." + yielding(next), next)
+          ? withShortage(
+              takeover(lost + ", so the resource moves to " + next + "." + yielding(next), next),
+              budget(next).flatMap(it -> it.without(link.node())))
           : is(
               Outcome.MANUAL,
               "%s, and neither can Cairn. Nothing fails over, because the resource has no floating IP, container or VM on this link. Power off %s; if %s does not take over then, run `cairn failover %s %3$s`."

@@ -242,6 +242,62 @@ class DecisionsTest {
             "stop cairn-r1 a", "stop cairn-r0 a", "start cairn-r0 b", "start cairn-r1 b");
   }
 
+  @Test
+  void priorityOrdersTheStartsAndStopsNothing() throws Exception {
+    Members members =
+        new Members(
+            parsed(
+                text(new String[] {"a", "b"}, new String[] {"r0=a b", "r1=b a", "r2=a b", "r3=a b"})
+                    + "priority: [data-r3, r1, r2]\n"));
+    simulate(begin(members, List.of()), failed(0), List.of());
+    assertThat(actionsOnSurvivor())
+        .containsExactly("start cairn-r3", "start cairn-r2", "start cairn-r0");
+  }
+
+  @Test
+  void aResourceThatCannotStartHoldsUpNoOther() throws Exception {
+    Members members =
+        new Members(
+            parsed(
+                text(new String[] {"a", "b"}, new String[] {"r0=a b", "r1=a b"})
+                    + "priority: [r0]\n"));
+    simulate(begin(members, List.of(new NodeName("b"))), failed(0), List.of());
+    assertThat(actionsOnSurvivor()).containsExactly("start cairn-r1");
+  }
+
+  /** The reason for docs/decisions/0040, also with equal priorities. */
+  @ParameterizedTest
+  @CsvSource({"priority", "unused"})
+  void utilizationWouldEvictARunningResource(String attribute) throws Exception {
+    Path cib =
+        begin(
+            new Members(cluster(new String[] {"a", "b"}, new String[] {"r0=a b", "r1=b a"})),
+            List.of());
+    String one = "<utilization id='u$2'><nvpair id='m$2' name='memory' value='1'/></utilization>";
+    Files.writeString(
+        cib,
+        Files.readString(cib)
+            .replace("name=\"priority\"", "name='" + attribute + "'")
+            .replaceAll("(<node id=\"(.)\".*)/>", "$1>" + one + "</node>")
+            .replaceAll("(<primitive id=\"cairn-(r.)\".*>)", "$1" + one)
+            .replaceAll(
+                "<cluster_property_set.*>",
+                "$0<nvpair id='p' name='placement-strategy' value='utilization'/>"));
+    simulate(cib, failed(0), List.of());
+    // r1 now runs away from its preferred node, as after a move
+    Files.writeString(
+        failed(0), Files.readString(failed(0)).replaceAll("(cairn-r1-prefer.*node=.)b", "$1a"));
+    assertThat(actionsOnSurvivor()).containsExactly("stop cairn-r1", "start cairn-r0");
+  }
+
+  private List<String> actionsOnSurvivor() throws Exception {
+    return simulate(failed(0), failed(1), List.of("--node-fail=a")).all("rsc_action").stream()
+        .filter(action -> action.attribute("node").equals("b"))
+        .map(action -> action.attribute("op") + " " + action.attribute("resource"))
+        .filter(action -> action.matches("(start|stop) cairn-r.*"))
+        .toList();
+  }
+
   private static Members group(String more) {
     return new Members(
         parsed(
