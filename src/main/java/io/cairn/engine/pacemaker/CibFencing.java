@@ -89,7 +89,9 @@ record CibFencing(Members members, OmittedResources omitted) {
       all.addAll(List.of("limit", Integer.toString(BEFORE_WATCHDOG)));
       all.addAll(List.of("pcmk_off_retries", "1", "pcmk_reboot_retries", "1"));
     } else if (device.fence().protocol() instanceof Fence.Protocol.OpenStack) {
-      all.addAll(List.of("pcmk_off_timeout", "180s", "pcmk_reboot_timeout", "180s"));
+      // the loser of a split may live for another 60 s (nova.conf, shutdown_timeout)
+      all.addAll(
+          List.of("head_start", "90", "pcmk_off_timeout", "270s", "pcmk_reboot_timeout", "270s"));
     }
     return all;
   }

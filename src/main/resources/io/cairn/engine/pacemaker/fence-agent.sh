@@ -1,6 +1,6 @@
 # A fence agent (fence-agents, doc/FenceAgentAPI.md) that delegates to another fence agent.
 export LC_ALL=C
-action='' command='' of='' first='' important='' limit=0
+action='' command='' of='' first='' important='' limit=0 head_start=15
 if [ "${1-}" = -o ]; then
   action=${2-}
 else
@@ -10,6 +10,7 @@ else
       command=*) command=${line#*=} ;;
       of=*) of=${line#*=} ;;
       limit=*) limit=${line#*=} ;;
+      head_start=*) head_start=${line#*=} ;;
       first=*) first=${line#*=} ;;
       important=*) important=${line#*=} ;;
     esac
@@ -32,7 +33,7 @@ give_way() {
   [ -n "$first" ] || return 0
   case $(goes_on) in '' | "$of") ;; *) return 0 ;; esac
   case $(eval "timeout 15 $command --action=status" 2> /dev/null) in 'Status: OFF') exit 0 ;; esac
-  sleep 15
+  sleep "$head_start"
 }
 
 # Pacemaker retries immediately and forever: without a pause that would keep a CPU busy. No pause if watchdog fencing follows.
@@ -57,6 +58,7 @@ case $action in
     <parameter name="of" required="1"><content type="string"/><shortdesc lang="en">The node to fence</shortdesc></parameter>
     <parameter name="limit"><content type="integer"/><shortdesc lang="en">Seconds after which the next fence device is tried</shortdesc></parameter>
     <parameter name="important"><content type="string"/><shortdesc lang="en">Resources, the most important first</shortdesc></parameter>
+    <parameter name="head_start"><content type="integer"/><shortdesc lang="en">Seconds that the survivor of a split has for fencing</shortdesc></parameter>
     <parameter name="first"><content type="string"/><shortdesc lang="en">The survivor of a split if none of these is active</shortdesc></parameter>
   </parameters>
   <actions>
