@@ -2,6 +2,7 @@
 # Stands for health.sh in the failover search: the model says whether the layer is stopped, and whether it works.
 # shellcheck disable=SC2034
 read_clock() { now=1; }
+supervise() { :; }
 forget_checks() { :; }
 read_repair() { repair=''; }
 dead_parts() { :; }

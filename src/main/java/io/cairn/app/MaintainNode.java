@@ -26,14 +26,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /** {@code cairn maintain}: evacuates a node for maintenance, and returns it to service. */
-public record MaintainNode(Invocation invocation, String name, boolean offline) {
+public record MaintainNode(Invocation invocation, String name, MoveChoices choices) {
   public Result begin() {
     try (Session session = invocation.changing("cairn maintain " + name)) {
       Result result =
           evacuate(
               session,
               session.node(name),
-              MoveLayer.mode(offline),
+              choices.mode(),
               Approval.ofShortage(invocation.yes(), invocation.frontend().approver().isAttended()));
       if (result == Result.DONE) {
         session.say(
@@ -46,7 +46,7 @@ public record MaintainNode(Invocation invocation, String name, boolean offline) 
 
   public Result end() {
     try (Session session = invocation.changing("cairn maintain " + name)) {
-      Result result = returnToService(session, session.node(name), MoveLayer.mode(offline));
+      Result result = returnToService(session, session.node(name), choices.mode());
       if (result == Result.DONE) {
         session.say(name + " is back in service.");
       }

@@ -15,7 +15,7 @@ import io.cairn.operate.Refusal;
 import java.util.Optional;
 
 /** {@code cairn move}: the planned switchover of a DRBD resource and its stack. */
-public record MoveLayer(Invocation invocation, String layer, String node, boolean offline) {
+public record MoveLayer(Invocation invocation, String layer, String node, MoveChoices choices) {
   public MovePreview dryRun() {
     try (Session session = invocation.reading()) {
       Optional<MovePreview> address =
@@ -74,11 +74,7 @@ public record MoveLayer(Invocation invocation, String layer, String node, boolea
                 new Refusal(
                     "with 'failback: true', Pacemaker would move it back to " + home + " at once.",
                     "Change its 'prefer' and apply, or: cairn maintain " + home))
-        .orElseGet(() -> Move.plan(now, moving, to, mode(offline)));
-  }
-
-  static Move.Mode mode(boolean offline) {
-    return offline ? Move.Mode.OFFLINE : Move.Mode.LIVE;
+        .orElseGet(() -> Move.plan(now, moving, to, choices.mode()));
   }
 
   /** Runs a move that needs no approval of its own. */
@@ -121,6 +117,15 @@ public record MoveLayer(Invocation invocation, String layer, String node, boolea
             .warn(
                 "not moved; everything runs on %s again, after %.1f s."
                     .formatted(move.from(), downtime.toMillis() / 1000.0));
+      }
+      case Move.Outcome.Spared(var failed, var slow, var node) -> {
+        session.reportIncomplete(failed);
+        session
+            .reporter()
+            .warn(
+                ("not moved: %1$s was not killed, and may still be shutting down on %2$s; see 'cairn status'. If %1$s stays"
+                        + " off, 'cairn apply' starts it. Raise its stop-timeout, or repeat with --force, which kills it.")
+                    .formatted(slow, node));
       }
       case Move.Outcome.Stranded(var failed, var back) -> {
         session.reportIncomplete(failed);

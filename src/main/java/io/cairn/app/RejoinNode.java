@@ -16,7 +16,7 @@ import io.cairn.operate.Refusal;
 import java.util.Optional;
 
 /** {@code cairn rejoin}: reconnects and resyncs the replicas of a repaired node. */
-public record RejoinNode(Invocation invocation, String node, boolean offline) {
+public record RejoinNode(Invocation invocation, String node, MoveChoices choices) {
   /** With {@code roles}, the resources that prefer the node move back afterwards. */
   public Result run(boolean roles) {
     try (Session session = invocation.changing("cairn rejoin " + node)) {
@@ -67,7 +67,7 @@ public record RejoinNode(Invocation invocation, String node, boolean offline) {
       MaintainNode.awaitMembership(session, home);
       context = session.survey();
     }
-    return switch (Move.plan(context, away, home, MoveLayer.mode(offline))) {
+    return switch (Move.plan(context, away, home, choices.mode())) {
       case Move.Feasibility.Possible back -> MoveLayer.move(session, back);
       case Move.Feasibility.AlreadyThere _ -> Result.DONE;
       case Refusal(var why, var correction) -> {

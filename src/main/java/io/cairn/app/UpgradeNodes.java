@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  *
  * @param reboot whether each node reboots even if it need not
  */
-public record UpgradeNodes(Invocation invocation, boolean reboot, boolean offline) {
+public record UpgradeNodes(Invocation invocation, boolean reboot, MoveChoices choices) {
   /** Upgrades those nodes in that order; all nodes if the list is empty. */
   public Result run(List<String> nodes) {
     ClusterFile file = invocation.parse();
@@ -105,7 +105,7 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, boolean offlin
         now -> butForStandby(now, node).isHealthy(),
         "%1$s is not healthy again. When it is: cairn maintain %1$s --done".formatted(node));
     try (Session session = invocation.changing(file, "cairn upgrade " + node)) {
-      Result returned = MaintainNode.returnToService(session, node, MoveLayer.mode(offline));
+      Result returned = MaintainNode.returnToService(session, node, choices.mode());
       if (returned != Result.DONE) {
         return returned;
       }
@@ -164,7 +164,7 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, boolean offlin
 
   private Changed change(Session session, Upgrade upgrade, PendingUpgrades due, Context context) {
     Changed failed = new Changed(Result.FAILED, false, Optional.empty());
-    if (MaintainNode.evacuate(session, upgrade.node(), MoveLayer.mode(offline)) != Result.DONE
+    if (MaintainNode.evacuate(session, upgrade.node(), choices.mode()) != Result.DONE
         || !session.isComplete(session.connection().endMaintenanceMode())
         || (due.packages() > 0 && !session.run(upgrade.packages()))) {
       return failed;

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** {@code cairn upgrade --release}: a rolling upgrade from Debian 12 to 13. */
-public record UpgradeRelease(Invocation invocation, String release, boolean offline) {
+public record UpgradeRelease(Invocation invocation, String release, MoveChoices choices) {
   /** Upgrades those nodes in that order; all nodes if the list is empty. */
   public Result run(List<String> names) {
     if (!release.equals(ReleaseUpgrade.TARGET.release())) {
@@ -142,7 +142,7 @@ public record UpgradeRelease(Invocation invocation, String release, boolean offl
     try (Session session = open(file)) {
       requireReady(session.survey(), node);
       return preventResetLoops(session, node)
-          && MaintainNode.evacuate(session, node, MoveLayer.mode(offline)) == Result.DONE
+          && MaintainNode.evacuate(session, node, choices.mode()) == Result.DONE
           && session.isComplete(session.connection().endMaintenanceMode())
           && install(session, node, new Upgrade(session.connection(), node).preparation());
     }
@@ -189,7 +189,7 @@ public record UpgradeRelease(Invocation invocation, String release, boolean offl
         }
       }
     }
-    if (new UpgradeNodes(invocation, false, offline).returnToService(file, node, boot)
+    if (new UpgradeNodes(invocation, false, choices).returnToService(file, node, boot)
         != Result.DONE) {
       return false;
     }

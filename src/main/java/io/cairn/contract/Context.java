@@ -42,7 +42,8 @@ public final class Context {
   private enum Purpose {
     ORDINARY,
     ADOPTING,
-    RESTORING
+    RESTORING,
+    SPARING
   }
 
   public Context(
@@ -90,6 +91,15 @@ public final class Context {
    */
   public boolean isRestoring() {
     return purpose == Purpose.RESTORING;
+  }
+
+  /** The context in which a stop fails rather than kill a workload. */
+  public Context sparing() {
+    return new Context(cluster, observed, engines, Set.of(), acceptedLoss, Purpose.SPARING);
+  }
+
+  public boolean isSparing() {
+    return purpose == Purpose.SPARING;
   }
 
   /** The hand-over of a hand-built cluster, if one has yet to be finished. */

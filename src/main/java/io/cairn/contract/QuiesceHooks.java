@@ -10,7 +10,8 @@ import io.cairn.graph.name.LayerName;
  * @param inUse holds if the layer is active and so needs quiescing
  * @param prepare shell that shortens the pause; may be empty
  * @param hold shell that quiesces the layer, or fails
- * @param resumeScript shell that resumes the layer; harmless if it is not quiesced
+ * @param resumeScript shell that resumes the layer; if that is not quiesced, it is harmless, but
+ *     may fail
  */
 public record QuiesceHooks(
     LayerName layer, Guard inUse, String prepare, String hold, String resumeScript) {}

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A workload that runs on the node itself as one systemd unit: a service or a Compose project. */
-public sealed interface Application extends TopLayer permits Service, ComposeApp {
+public sealed interface Application extends Timed permits Service, ComposeApp {
   /** The unit name, as in {@code postgresql.service}. */
   String unit();
 

@@ -20,7 +20,8 @@ public record ComposeApp(
     Optional<ComposeProject> project,
     List<String> jobs,
     Optional<String> revision,
-    Optional<Readiness> ready)
+    Optional<Readiness> ready,
+    Timeouts timeouts)
     implements Application {
   public ComposeApp {
     jobs = List.copyOf(jobs);

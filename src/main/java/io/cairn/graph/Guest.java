@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A container or VM, with its own network and address. */
-public sealed interface Guest extends TopLayer permits Lxc, VirtualMachine {
+public sealed interface Guest extends Timed permits Lxc, VirtualMachine {
   /** The network whose bridge it connects to. */
   Optional<NetworkName> network();
 

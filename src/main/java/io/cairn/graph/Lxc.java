@@ -33,6 +33,7 @@ public record Lxc(
     Privilege privilege,
     List<SnapshotSchedule> snapshots,
     Optional<Readiness> ready,
+    Timeouts timeouts,
     Optional<LayerName> yields,
     ContainerContents contents)
     implements Guest {

@@ -17,7 +17,7 @@ public record Readiness(String text, Duration timeout) {
   /** The default of {@code ready-timeout}. */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
-  private static final Pattern TIMEOUT = Pattern.compile("([1-9][0-9]{0,3})(s|m|min|h)");
+  private static final Pattern TIMEOUT = Pattern.compile("([1-9][0-9]{0,4})(s|m|min|h)");
 
   /** Half a check, which would be run as a command and fail only after minutes. */
   private static final Pattern NO_COMMAND =
@@ -40,6 +40,10 @@ public record Readiness(String text, Duration timeout) {
 
   /** Parses a duration from {@code 10s} to {@code 1h}; empty for anything else. */
   public static Optional<Duration> parseTimeout(String text) {
+    return parseTimeout(text, LONGEST);
+  }
+
+  static Optional<Duration> parseTimeout(String text, Duration longest) {
     Matcher matcher = TIMEOUT.matcher(text);
     if (!matcher.matches()) {
       return Optional.empty();
@@ -52,7 +56,7 @@ public record Readiness(String text, Duration timeout) {
           default -> Duration.ofMinutes(count);
         };
     return Optional.of(timeout)
-        .filter(_ -> timeout.compareTo(SHORTEST) >= 0 && timeout.compareTo(LONGEST) <= 0);
+        .filter(_ -> timeout.compareTo(SHORTEST) >= 0 && timeout.compareTo(longest) <= 0);
   }
 
   /** The port or URL; empty for a command. */

@@ -23,6 +23,7 @@ public record Service(
     String unit,
     List<String> packages,
     Optional<Readiness> ready,
+    Timeouts timeouts,
     Optional<LayerName> yields,
     List<ServiceFile> files,
     List<String> nodeSpecific,

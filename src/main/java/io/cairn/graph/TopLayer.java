@@ -8,8 +8,7 @@ import java.util.Optional;
  * A workload at the top of a stack: a guest, a service or a floating IP. It provides no block
  * device.
  */
-public sealed interface TopLayer extends Layer
-    permits Guest, Vip, Application, Export, GlusterLayer, Timer {
+public sealed interface TopLayer extends Layer permits Timed, Vip, Export, GlusterLayer, Timer {
   /** Its identifying detail, as in {@code 10.1.0.20/24}; empty if the name is enough. */
   Optional<String> label();
 

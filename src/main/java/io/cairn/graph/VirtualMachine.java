@@ -32,6 +32,7 @@ public record VirtualMachine(
     Optional<Subnet> address,
     List<GuestNic> furtherNics,
     Optional<Readiness> ready,
+    Timeouts timeouts,
     Optional<LayerName> yields)
     implements Guest {
   public VirtualMachine {

@@ -5,25 +5,33 @@ import io.cairn.contract.Health;
 import io.cairn.contract.LayerState;
 import io.cairn.contract.MemoryBudget;
 import io.cairn.contract.MemoryShortage;
+import io.cairn.contract.step.Condition;
 import io.cairn.contract.step.Guard;
 import io.cairn.contract.step.Step;
 import io.cairn.contract.step.StepRole;
+import io.cairn.contract.step.Subject;
+import io.cairn.contract.timeout.TimedStop;
 import io.cairn.diagnostic.Finding;
 import io.cairn.engine.pacemaker.ManualTakeover;
 import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;
+import io.cairn.graph.Guest;
 import io.cairn.graph.Layer;
+import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
 import io.cairn.plan.TakeoverObstacles;
 import io.cairn.run.RunEvent;
 import io.cairn.run.Runner;
+import io.cairn.run.StepResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The planned move of a DRBD resource, with everything over it, to another of its nodes. */
@@ -97,16 +105,23 @@ public final class Move {
     /** A failed move that was rolled back. */
     record WentBack(Runner.Report failed, Duration downtime) implements Outcome {}
 
+    /** A move that was rolled back, because that workload did not shut down in time. */
+    record Spared(Runner.Report failed, LayerName layer, NodeName node) implements Outcome {}
+
     /** A failed move whose rollback failed too. */
     record Stranded(Runner.Report failed, Runner.Report back) implements Outcome {}
   }
 
-  /** The way in which a running VM moves. */
-  public enum Mode {
-    /** By live migration, unless something prevents that. */
-    LIVE,
-    /** By a shutdown and a start. */
-    OFFLINE
+  /**
+   * The operator's choices.
+   *
+   * @param isLive whether a VM is migrated live, unless something prevents that
+   * @param kills whether a workload that exceeds its stop timeout is killed; otherwise the move
+   *     fails
+   */
+  public record Mode(boolean isLive, boolean kills) {
+    public static final Mode LIVE = new Mode(/* isLive= */ true, /* kills= */ false);
+    public static final Mode OFFLINE = new Mode(/* isLive= */ false, /* kills= */ false);
   }
 
   /** Plans the move of the layer to that node. */
@@ -234,12 +249,12 @@ public final class Move {
       }
     }
     NodeName to = shifts.getFirst().to();
-    Optional<VmMove> vm = mode == Mode.LIVE ? VmMove.of(context, shifts) : Optional.empty();
+    Optional<VmMove> vm = mode.isLive() ? VmMove.of(context, shifts) : Optional.empty();
     Plan plan =
         vm.orElse(null) instanceof VmMove.Live live
             ? live.plan()
             : ResourceRelocation.flush(context, shifts)
-                .then(ResourceRelocation.walk(context, shifts));
+                .then(ResourceRelocation.walk(mode.kills() ? context : context.sparing(), shifts));
     Plan guarded =
         PacemakerOperations.isStillMember(to, context)
             .map(guard -> guardFirstStep(plan, to, guard))
@@ -302,12 +317,52 @@ public final class Move {
       return new Outcome.Moved(Duration.ofNanos(System.nanoTime() - begun));
     }
     Context now = site.survey();
+    Optional<Outcome.Spared> spared = spared(report);
+    Set<Subject> alive = leftAlive(report, spared, move.from(), now.cluster());
     Runner.Report back =
         site.runThrough(
             ResourceRelocation.walk(
-                now, move.shifts().stream().map(ResourceRelocation::back).toList()));
-    return back.isComplete()
-        ? new Outcome.WentBack(report, Duration.ofNanos(System.nanoTime() - begun))
-        : new Outcome.Stranded(report, back);
+                    now, move.shifts().stream().map(ResourceRelocation::back).toList())
+                .without(
+                    step -> step.node().equals(move.from()) && alive.contains(step.subject())));
+    if (!back.isComplete()) {
+      return new Outcome.Stranded(report, back);
+    }
+    return spared.isPresent()
+        ? spared.get()
+        : new Outcome.WentBack(report, Duration.ofNanos(System.nanoTime() - begun));
+  }
+
+  private static Optional<Outcome.Spared> spared(Runner.Report report) {
+    for (RunEvent.Ended end : report.failures()) {
+      if (end.result() instanceof StepResult.Failed(_, var reply)
+          && reply.exit() == TimedStop.SPARED
+          && end.step().subject() instanceof Subject.OfLayer(var layer)) {
+        return Optional.of(new Outcome.Spared(report, layer, end.step().node()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * The layers that the rollback must not start. The start of a guest expects a stopped one, and
+   * systemd has the starts of a spared workload and of the layers over it in its queue.
+   */
+  private static Set<Subject> leftAlive(
+      Runner.Report report, Optional<Outcome.Spared> spared, NodeName from, Cluster cluster) {
+    Stream<Layer> neverStopped =
+        cluster.bottomUp().stream()
+            .filter(Guest.class::isInstance)
+            .filter(
+                guest ->
+                    report.notStarted().stream()
+                        .anyMatch(
+                            step ->
+                                step.provides().contains(Condition.stopped(guest.name(), from))));
+    return Stream.concat(
+            neverStopped,
+            spared.stream().flatMap(slow -> cluster.upFrom(cluster.layer(slow.layer())).stream()))
+        .<Subject>map(layer -> new Subject.OfLayer(layer.name()))
+        .collect(Collectors.toSet());
   }
 }

@@ -12,6 +12,8 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Steps in dependency order.
@@ -80,6 +82,12 @@ public record Plan(List<Step> steps, Map<String, Set<String>> after) {
     List<Step> all = new ArrayList<>(steps);
     all.addAll(next.steps);
     return new Plan(all, both);
+  }
+
+  /** The other steps, which no longer wait for those. */
+  public Plan without(Predicate<Step> isDropped) {
+    return only(
+        steps.stream().filter(isDropped.negate()).map(Step::id).collect(Collectors.toSet()));
   }
 
   /** The steps with these ids, with their order and mutual dependencies preserved. */

@@ -1,11 +1,17 @@
 package io.cairn.run;
 
+import io.cairn.contract.step.StepWarning;
 import io.cairn.shell.Reply;
+import java.util.List;
 
 /** The result of one step. */
 public sealed interface StepResult {
   /** Success: the guards held, the commands ran, and the checks held. */
-  record Done(Reply reply) implements StepResult {}
+  record Done(Reply reply) implements StepResult {
+    public List<String> warnings() {
+      return StepWarning.in(reply.err());
+    }
+  }
 
   /** A refusal: a guard did not hold, so nothing was done. */
   record Refused(String guard, Reply reply) implements StepResult {}

@@ -16,6 +16,7 @@ import io.cairn.graph.Layer;
 import io.cairn.graph.Lxc;
 import io.cairn.graph.Partition;
 import io.cairn.graph.Privilege;
+import io.cairn.graph.Timeouts;
 import io.cairn.graph.name.ClusterName;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
@@ -271,6 +272,7 @@ class ClusterFileTest {
         Privilege.PRIVILEGED,
         List.of(),
         Optional.empty(),
+        Timeouts.UNDECLARED,
         Optional.empty(),
         ContainerContents.NONE);
   }

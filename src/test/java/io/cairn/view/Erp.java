@@ -8,6 +8,7 @@ import io.cairn.graph.FileSystem;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Lxc;
 import io.cairn.graph.Privilege;
+import io.cairn.graph.Timeouts;
 import io.cairn.graph.name.ClusterName;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
@@ -104,6 +105,7 @@ public final class Erp {
         Privilege.UNPRIVILEGED,
         List.of(),
         Optional.empty(),
+        Timeouts.UNDECLARED,
         Optional.empty(),
         ContainerContents.NONE);
   }

@@ -54,6 +54,9 @@ final class ChangeLog {
       hasFailedStep |= !isDone;
       lines.add(new Line.StepEnded(step, isDone, took));
     }
+    if (event instanceof RunEvent.Ended(_, StepResult.Done done, _)) {
+      done.warnings().forEach(warning -> lines.add(new Line.Warning(warning)));
+    }
   }
 
   synchronized void ends() {

@@ -5,6 +5,7 @@ import io.cairn.app.ControlLayer;
 import io.cairn.app.MaintainNode;
 import io.cairn.app.ManageBackups;
 import io.cairn.app.ManageSnapshots;
+import io.cairn.app.MoveChoices;
 import io.cairn.app.MoveLayer;
 import io.cairn.app.file.SelectedNames;
 import io.cairn.app.port.Result;
@@ -55,11 +56,11 @@ public sealed interface ChangeRequest {
   default Result run(Invocation invocation) {
     return switch (this) {
       case Move(var layer, var to) ->
-          new MoveLayer(invocation, layer.text(), to.text(), /* offline= */ false).run();
+          new MoveLayer(invocation, layer.text(), to.text(), MoveChoices.DEFAULT).run();
       case Maintain(var node) ->
-          new MaintainNode(invocation, node.text(), /* offline= */ false).begin();
+          new MaintainNode(invocation, node.text(), MoveChoices.DEFAULT).begin();
       case EndMaintenance(var node) ->
-          new MaintainNode(invocation, node.text(), /* offline= */ false).end();
+          new MaintainNode(invocation, node.text(), MoveChoices.DEFAULT).end();
       case Pause(var layer) ->
           new ControlLayer(invocation, layer.text(), /* isDryRun= */ false).pause();
       case Resume(var layer) ->

@@ -2,7 +2,7 @@ package io.cairn.cli.command;
 
 import io.cairn.app.MaintainNode;
 import io.cairn.cli.option.ChangeOptions;
-import io.cairn.cli.option.OfflineOption;
+import io.cairn.cli.option.MoveOptions;
 import io.cairn.cli.terminal.ExitCode;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class MaintainCommand implements Callable<Integer> {
   @Mixin private ChangeOptions cluster = new ChangeOptions();
-  @Mixin private OfflineOption offline = new OfflineOption();
+  @Mixin private MoveOptions moving = new MoveOptions();
 
   @Parameters(index = "0", paramLabel = "NODE", description = "the node")
   private String node = "";
@@ -33,7 +33,7 @@ public final class MaintainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    MaintainNode maintain = new MaintainNode(cluster.invocation(), node, offline.isGiven());
+    MaintainNode maintain = new MaintainNode(cluster.invocation(), node, moving.choices());
     return ExitCode.of(done ? maintain.end() : maintain.begin());
   }
 }

@@ -3,7 +3,7 @@ package io.cairn.cli.command;
 import io.cairn.app.MoveLayer;
 import io.cairn.cli.option.ChangeOptions;
 import io.cairn.cli.option.FeasibilityOptions;
-import io.cairn.cli.option.OfflineOption;
+import io.cairn.cli.option.MoveOptions;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class MoveCommand implements Callable<Integer> {
   @Mixin private ChangeOptions cluster = new ChangeOptions();
-  @Mixin private OfflineOption offline = new OfflineOption();
+  @Mixin private MoveOptions moving = new MoveOptions();
   @Mixin private FeasibilityOptions feasibility = new FeasibilityOptions();
 
   @Parameters(index = "0", paramLabel = "LAYER", description = "any layer of the stack that moves")
@@ -42,7 +42,7 @@ public final class MoveCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    MoveLayer move = new MoveLayer(cluster.invocation(), layer, node, offline.isGiven());
+    MoveLayer move = new MoveLayer(cluster.invocation(), layer, node, moving.choices());
     return feasibility.run(move::dryRun, move::run);
   }
 }

@@ -2,7 +2,7 @@ package io.cairn.cli.command;
 
 import io.cairn.app.RejoinNode;
 import io.cairn.cli.option.ChangeOptions;
-import io.cairn.cli.option.OfflineOption;
+import io.cairn.cli.option.MoveOptions;
 import io.cairn.cli.terminal.ExitCode;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class RejoinCommand implements Callable<Integer> {
   @Mixin private ChangeOptions cluster = new ChangeOptions();
-  @Mixin private OfflineOption offline = new OfflineOption();
+  @Mixin private MoveOptions moving = new MoveOptions();
 
   @Parameters(index = "0", paramLabel = "NODE", description = "the node that is back")
   private String node = "";
@@ -34,6 +34,6 @@ public final class RejoinCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return ExitCode.of(new RejoinNode(cluster.invocation(), node, offline.isGiven()).run(roles));
+    return ExitCode.of(new RejoinNode(cluster.invocation(), node, moving.choices()).run(roles));
   }
 }

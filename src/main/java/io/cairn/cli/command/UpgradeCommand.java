@@ -3,7 +3,7 @@ package io.cairn.cli.command;
 import io.cairn.app.UpgradeNodes;
 import io.cairn.app.UpgradeRelease;
 import io.cairn.cli.option.ChangeOptions;
-import io.cairn.cli.option.OfflineOption;
+import io.cairn.cli.option.MoveOptions;
 import io.cairn.cli.terminal.ExitCode;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class UpgradeCommand implements Callable<Integer> {
   @Mixin private ChangeOptions cluster = new ChangeOptions();
-  @Mixin private OfflineOption offline = new OfflineOption();
+  @Mixin private MoveOptions moving = new MoveOptions();
 
   @Parameters(
       paramLabel = "NODE",
@@ -50,9 +50,8 @@ public final class UpgradeCommand implements Callable<Integer> {
   public Integer call() {
     if (release != null) {
       return ExitCode.of(
-          new UpgradeRelease(cluster.invocation(), release, offline.isGiven()).run(nodes));
+          new UpgradeRelease(cluster.invocation(), release, moving.choices()).run(nodes));
     }
-    return ExitCode.of(
-        new UpgradeNodes(cluster.invocation(), reboot, offline.isGiven()).run(nodes));
+    return ExitCode.of(new UpgradeNodes(cluster.invocation(), reboot, moving.choices()).run(nodes));
   }
 }

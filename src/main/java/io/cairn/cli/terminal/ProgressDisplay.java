@@ -146,6 +146,9 @@ final class ProgressDisplay implements AutoCloseable, Pausable {
     } else if (!redraws) {
       text.append(ProgressText.line(event, progress, screen));
     }
+    if (event instanceof RunEvent.Ended(_, StepResult.Done done, _)) {
+      done.warnings().forEach(warning -> text.append("warning: ").append(warning).append('\n'));
+    }
     if (verbose && event instanceof RunEvent.Started(var step)) {
       text.append(ProgressText.commands(step));
     }

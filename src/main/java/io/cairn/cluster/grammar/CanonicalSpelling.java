@@ -14,7 +14,7 @@ final class CanonicalSpelling {
       case IQN -> text.matches("(?:IQN|EUI).*") ? text.toLowerCase(Locale.ROOT) : text;
       case COMMAND -> text.replaceFirst("\n\\z", "");
       case READY -> ready(text.replaceFirst("\n\\z", ""));
-      case READY_TIMEOUT -> text.replace(" ", "").replaceFirst("(?<=\\d)$", "s");
+      case READY_TIMEOUT, LONG_TIMEOUT -> text.replace(" ", "").replaceFirst("(?<=\\d)$", "s");
       // systemctl(1), "Parameter Syntax": .service is the default suffix
       case UNIT -> text.endsWith(".service") ? text : text + ".service";
       case IMAGE, DISK_IMAGE, DISK_OR_INSTALLER ->

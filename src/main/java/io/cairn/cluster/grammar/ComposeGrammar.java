@@ -36,6 +36,8 @@ public final class ComposeGrammar {
                       "The check runs on the node; without a host it connects to a published port.",
                       "\"http://:80/\""),
                   ReadyGrammar.timeout(),
+                  TimeoutGrammar.start("1h, then 5m"),
+                  TimeoutGrammar.stop("each container's `stop_grace_period`"),
                   Key.optional(
                       JOBS,
                       new Shape.ListOf(TextRule.COMPOSE_SERVICE),
@@ -78,7 +80,8 @@ public final class ComposeGrammar {
                   Optional.empty(),
                   FieldValues.texts(layer, JOBS),
                   layer.word("revision").map(word -> word.text().strip()),
-                  ReadyGrammar.read(layer)));
+                  ReadyGrammar.read(layer),
+                  TimeoutGrammar.read(layer)));
 
   private ComposeGrammar() {}
 
@@ -98,7 +101,8 @@ public final class ComposeGrammar {
             Optional.ofNullable(projects.get(app.name().toString())),
             app.jobs(),
             app.revision(),
-            app.ready())
+            app.ready(),
+            app.timeouts())
         : layer;
   }
 }

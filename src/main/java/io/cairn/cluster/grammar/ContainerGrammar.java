@@ -98,6 +98,8 @@ public final class ContainerGrammar {
                       "The check runs inside the container; without a host it connects to any local address that listens on the port.",
                       "3306"),
                   ReadyGrammar.timeout(),
+                  TimeoutGrammar.start("5m"),
+                  TimeoutGrammar.stop("2m"),
                   snapshots(),
                   LayerGrammar.yields(),
                   BackupGrammar.before("the backup snapshot is taken, inside the container"),
@@ -123,6 +125,7 @@ public final class ContainerGrammar {
         privileged ? Privilege.PRIVILEGED : Privilege.UNPRIVILEGED,
         FieldValues.snapshots(layer),
         ReadyGrammar.read(layer),
+        TimeoutGrammar.read(layer),
         FieldValues.layer(layer, LayerGrammar.YIELDS),
         contents(layer));
   }

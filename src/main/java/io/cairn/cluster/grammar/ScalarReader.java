@@ -135,6 +135,7 @@ public final class ScalarReader {
       EnumSet.of(
           TextRule.READY,
           TextRule.READY_TIMEOUT,
+          TextRule.LONG_TIMEOUT,
           TextRule.OPENING,
           TextRule.PORT,
           TextRule.MODE,

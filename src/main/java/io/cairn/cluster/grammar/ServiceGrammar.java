@@ -130,6 +130,8 @@ final class ServiceGrammar {
                       "The check runs on the node; without a host it connects to any local address that listens on the port.",
                       "5432"),
                   ReadyGrammar.timeout(),
+                  TimeoutGrammar.start("the unit's own, then 5m"),
+                  TimeoutGrammar.stop("the unit's own"),
                   BackupGrammar.trial(),
                   LayerGrammar.yields())
               .instead("over", "nodes", ShortFormGrammar.STORAGE),
@@ -180,6 +182,7 @@ final class ServiceGrammar {
         FieldValues.text(layer, "unit"),
         FieldValues.texts(layer, "packages"),
         ReadyGrammar.read(layer),
+        TimeoutGrammar.read(layer),
         FieldValues.layer(layer, LayerGrammar.YIELDS),
         ServiceFileGrammar.read(layer),
         FieldValues.texts(layer, "node-specific"),

@@ -3,6 +3,7 @@ package io.cairn.cluster.grammar;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.Readiness;
 import io.cairn.graph.ServiceFile;
+import io.cairn.graph.Timeouts;
 import io.cairn.graph.name.ClusterName;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
@@ -174,6 +175,11 @@ public enum TextRule {
       "a duration from 10s to 1h, as in 90s or 5m",
       "[1-9][0-9]{0,3}(?: ?(?:s|m|min|h))?",
       text -> Readiness.parseTimeout(text).isPresent()),
+  LONG_TIMEOUT(
+      "a duration",
+      "a duration from 10s to 12h, as in 90s or 30m",
+      "[1-9][0-9]{0,4}(?: ?(?:s|m|min|h))?",
+      text -> Timeouts.parse(text).isPresent()),
   PORT("a port", "a number from 1 to 65535", Patterns.PORT, _ -> true),
   OPENING(
       "true or a port",

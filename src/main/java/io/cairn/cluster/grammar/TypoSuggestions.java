@@ -65,6 +65,7 @@ final class TypoSuggestions {
           PACKAGE,
           READY,
           READY_TIMEOUT,
+          LONG_TIMEOUT,
           REDFISH,
           IPMI,
           HOST_KEY,

@@ -112,6 +112,8 @@ final class VmGrammar {
                   NICS,
                   READY,
                   ReadyGrammar.timeout(),
+                  TimeoutGrammar.start("5m"),
+                  TimeoutGrammar.stop("2m"),
                   LayerGrammar.yields(),
                   BackupGrammar.trial(),
                   BackupGrammar.ofLayer())
@@ -126,7 +128,7 @@ final class VmGrammar {
                   "Downloads Debian's image over HTTPS, and verifies it against the published checksum.",
                   "Passes the host name, the IP address and the authorized SSH keys of the node's root to cloud-init.",
                   "Defines the VM in libvirt on each node that may run it; a systemd unit starts it where its disk is active.",
-                  "Stops the VM with an ACPI shutdown, and forces it off after two minutes."),
+                  "Stops the VM with an ACPI shutdown, and waits for `stop-timeout`."),
               List.of(
                   "A local volume that exists on several nodes: the VM would run twice.",
                   "A `size` for a disk that is a block device.",
@@ -158,6 +160,8 @@ final class VmGrammar {
                   NICS,
                   READY,
                   ReadyGrammar.timeout(),
+                  TimeoutGrammar.start("5m"),
+                  TimeoutGrammar.stop("2m"),
                   LayerGrammar.yields(),
                   BackupGrammar.ofLayer())
               .instead("over", ShortFormGrammar.STORAGE),
@@ -207,6 +211,7 @@ final class VmGrammar {
                         new NetworkName(FieldValues.text(nic, "network")), address(nic), false))
             .toList(),
         ReadyGrammar.read(layer),
+        TimeoutGrammar.read(layer),
         FieldValues.layer(layer, LayerGrammar.YIELDS));
   }
 

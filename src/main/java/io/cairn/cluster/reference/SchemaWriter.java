@@ -172,7 +172,8 @@ public final class SchemaWriter {
         ordered("type", "string", "maxLength", rule.longest(), "pattern", rule.regex());
     Map<String, Object> port = ordered("type", "integer", "minimum", 1, "maximum", 65_535);
     return switch (rule) {
-      case READY, READY_TIMEOUT, OPENING, PORT -> Map.of("anyOf", List.of(port, text));
+      case READY, READY_TIMEOUT, LONG_TIMEOUT, OPENING, PORT ->
+          Map.of("anyOf", List.of(port, text));
       case MODE ->
           Map.of("anyOf", List.of(ordered("type", "integer", "minimum", 0, "maximum", 777), text));
       case CLOUD_FLAVOR, NUMERIC_OWNER, FSID ->

@@ -1,9 +1,11 @@
 package io.cairn.contract.readiness;
 
 import io.cairn.contract.systemd.Units;
+import io.cairn.contract.timeout.TimeLimits;
 import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Readiness;
+import io.cairn.graph.Timed;
 import io.cairn.graph.TopLayer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.Endpoint;
@@ -27,12 +29,6 @@ import java.util.regex.Pattern;
 public final class ReadinessProbe {
   /** EX_TEMPFAIL of sysexits.h(3head). */
   public static final int STARTING = 75;
-
-  /** Seconds that a starting server may not answer, unless {@code ready-timeout} is longer. */
-  public static final long START_TIMEOUT = 300;
-
-  /** The maximum wait in seconds for a server that reports that it is still starting. */
-  private static final long RECOVERY_TIMEOUT = 3600;
 
   private static final String SCRIPT =
       Shell.resource(ReadinessProbe.class, "ready.sh").replaceAll("(?m)^ *(?:#.*)?\\n", "");
@@ -124,14 +120,13 @@ public final class ReadinessProbe {
 
   /**
    * Shell for a step that waits until the test succeeds, and fails with its last reason. The time
-   * in which the server reports that it is starting does not count, up to an hour.
+   * in which the server reports that it is starting does not count, up to an hour or the limit.
    */
-  public static String await(TopLayer layer, String test) {
-    long declared = layer.ready().map(ready -> ready.timeout().toSeconds()).orElse(0L);
-    return await(layer, test, Duration.ofSeconds(Math.max(START_TIMEOUT, declared)));
+  public static String await(Timed layer, String test) {
+    return await(layer, test, Duration.ofSeconds(TimeLimits.of(layer).firstAnswer()));
   }
 
-  /** Like {@link #await(TopLayer, String)}, with that limit for the time without an answer. */
+  /** Like {@link #await(Timed, String)}, with that limit for the time without an answer. */
   public static String await(TopLayer layer, String test, Duration limit) {
     return Script.of(
             """
@@ -151,7 +146,7 @@ public final class ReadinessProbe {
         .withShell("test", test)
         .withShell("startingStatus", STARTING)
         .withShell("startTimeout", limit.toSeconds())
-        .withShell("recoveryTimeout", RECOVERY_TIMEOUT)
+        .withShell("recoveryTimeout", Math.max(TimeLimits.RECOVERY, limit.toSeconds()))
         .withShell("layer", layer.name())
         .text();
   }

@@ -42,7 +42,7 @@ public record QuiesceGroup(LayerName of, List<QuiesceHooks> held, NodeName node)
 
   private String resumeScript() {
     return held.reversed().stream()
-        .map(QuiesceHooks::resumeScript)
+        .map(each -> each.resumeScript() + " || true")
         .collect(Collectors.joining("; "));
   }
 
@@ -69,7 +69,7 @@ public record QuiesceGroup(LayerName of, List<QuiesceHooks> held, NodeName node)
         held.stream()
             .map(
                 each ->
-                    "%s || { rm --force %s; %s; systemctl stop %s.timer; exit 1; }"
+                    "%s && is_in_time || { rm --force %s; %s; systemctl stop %s.timer; exit 1; }"
                         .formatted(each.hold(), flag(), resumeScript(), unit()))
             .collect(Collectors.joining("\n"));
     return Script.of(
@@ -78,6 +78,7 @@ public record QuiesceGroup(LayerName of, List<QuiesceHooks> held, NodeName node)
             systemctl stop @unit@.timer 2> /dev/null || true
             systemd-run --quiet --collect --unit=@unit@ --on-active=@seconds@ --timer-property=AccuracySec=1s /bin/sh -c @onTimeout@
             : > @flag@
+            is_in_time() { [ -e @flag@ ] || { echo 'quiescing took over @seconds@ s; try again, now that the caches are flushed' >&2; return 1; }; }
             @quiesce@""")
         .withShell("prepare", prepare)
         .withShell("unit", unit())

@@ -1,8 +1,9 @@
 package io.cairn.engine.compose;
 
-import io.cairn.contract.readiness.ReadinessProbe;
 import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.StepWarning;
 import io.cairn.contract.systemd.Units;
+import io.cairn.contract.timeout.TimeLimits;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.ComposeApp;
 import io.cairn.graph.FileSystem;
@@ -76,9 +77,14 @@ record ComposeFiles(ComposeApp layer, Cluster cluster) {
     return layer.ready().map(Readiness::timeout).orElse(Readiness.DEFAULT_TIMEOUT);
   }
 
-  /** Seconds that a start may take. */
-  private long patience() {
-    return Math.max(ReadinessProbe.START_TIMEOUT, tolerance().toSeconds());
+  /** Shell that names the containers that the last stop had to kill. */
+  String warnOfKills() {
+    return "[ ! -s %1$s ] || { %2$s; rm %1$s; }"
+        .formatted(
+            "/run/cairn/compose/" + layer.name() + "_killed",
+            StepWarning.shell(
+                "Docker killed $(cat /run/cairn/compose/%1$s_killed) of %1$s after its stop_grace_period. If it needs longer, set stop-timeout; if it ignores SIGTERM, 'init: true'."
+                    .formatted(layer.name())));
   }
 
   ManagedFile script() {
@@ -90,7 +96,10 @@ record ComposeFiles(ComposeApp layer, Cluster cluster) {
             .with("mount", storage().mount())
             .with("root", root())
             .with("address", cluster.floatingIp(layer).map(IpAddress::toString).orElse(""))
-            .with("patience", patience())
+            .with("patience", TimeLimits.of(layer).firstAnswer())
+            .with("recovery", Math.max(TimeLimits.RECOVERY, TimeLimits.of(layer).firstAnswer()))
+            .with("stopTimeout", layer.timeouts().stop().orElse(Duration.ZERO).toSeconds())
+            .withShell("warnOfKills", warnOfKills())
             .withShell("isolation", Shell.join(ISOLATION))
             .withShell("above", units(cluster.upFrom(layer)))
             .withShell("daemon", part("daemon.sh").text())
@@ -115,7 +124,6 @@ record ComposeFiles(ComposeApp layer, Cluster cluster) {
         .collect(Collectors.joining(" "));
   }
 
-  // The stop must end within Pacemaker's limit for the whole stack, or the node is fenced.
   private ManagedFile unit() {
     return ManagedFile.whole(
         Units.path(layer.unit()),
@@ -132,7 +140,7 @@ record ComposeFiles(ComposeApp layer, Cluster cluster) {
         ExecStart=%5$s serve
         ExecStartPost=%5$s start_containers
         TimeoutStartSec=%6$d
-        TimeoutStopSec=120
+        TimeoutStopSec=%9$d
         RuntimeDirectory=cairn/compose/%1$s
         %7$s
         %8$s"""
@@ -142,8 +150,9 @@ record ComposeFiles(ComposeApp layer, Cluster cluster) {
                 Units.partOf(layer, cluster),
                 storage().mount(),
                 path(),
-                2 * patience(),
+                TimeLimits.of(layer).start(),
                 String.join("\n", ISOLATION),
-                Units.install(layer, cluster)));
+                Units.install(layer, cluster),
+                TimeLimits.of(layer).stop()));
   }
 }

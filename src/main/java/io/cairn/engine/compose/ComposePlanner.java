@@ -13,6 +13,7 @@ import io.cairn.contract.step.PlanSymbol;
 import io.cairn.contract.step.Step;
 import io.cairn.contract.systemd.UnitCommands;
 import io.cairn.contract.systemd.Units;
+import io.cairn.contract.timeout.TimedStop;
 import io.cairn.graph.Application;
 import io.cairn.graph.ComposeApp;
 import io.cairn.graph.name.NodeName;
@@ -196,7 +197,9 @@ record ComposePlanner(ComposeApp layer, NodeName node, Context context) {
         .says("Stop the containers", why)
         .mark(PlanSymbol.CHANGE)
         .effect(Effect.DISRUPTIVE)
-        .runs(Command.exec("systemctl", "stop", "--", layer.unit()))
+        .runs(
+            Command.script(new TimedStop(layer, context).ofUnits(layer.unit())),
+            Command.script(files().warnOfKills()))
         .needs(below(LayerCondition.HELD))
         .provides(Condition.stopped(layer.name(), node))
         .build();

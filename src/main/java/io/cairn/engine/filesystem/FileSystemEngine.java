@@ -116,7 +116,7 @@ public final class FileSystemEngine
             FileSystemGuards.of(fileSystem(layer), node, context).isMounted(),
             "sync --file-system " + path,
             "fsfreeze --freeze " + path,
-            "fsfreeze --unfreeze " + path + " || true"));
+            "fsfreeze --unfreeze " + path));
   }
 
   @Override

@@ -27,6 +27,7 @@ public record ContainerClone(Lxc origin, Lxc copy) {
                     origin.privilege(),
                     List.of(),
                     origin.ready(),
+                    origin.timeouts(),
                     origin.yields(),
                     ContainerContents.NONE)))
         : Optional.empty();

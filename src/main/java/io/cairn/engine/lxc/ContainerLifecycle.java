@@ -9,6 +9,7 @@ import io.cairn.contract.step.Guard;
 import io.cairn.contract.step.NodeCondition;
 import io.cairn.contract.step.PlanSymbol;
 import io.cairn.contract.step.Step;
+import io.cairn.contract.timeout.TimedStop;
 import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
@@ -72,7 +73,10 @@ record ContainerLifecycle(Lxc layer, NodeName node, Context context, boolean con
             .says("Restart the container", "it is running with an outdated configuration")
             .mark(PlanSymbol.CHANGE)
             .effect(Effect.DISRUPTIVE)
-            .runs(Command.exec("systemctl", "restart", "--", ContainerUnit.name(layer)), untilUp());
+            .runs(
+                shutDown(),
+                Command.exec("systemctl", "restart", "--", ContainerUnit.name(layer)),
+                untilUp());
     if (contentsFollow) {
       step.provides(started());
     }
@@ -130,7 +134,12 @@ record ContainerLifecycle(Lxc layer, NodeName node, Context context, boolean con
         .says("Stop the container", "it is running")
         .mark(PlanSymbol.CHANGE)
         .effect(Effect.DISRUPTIVE)
-        .runs(Command.script(stopScript()))
+        .runs(shutDown())
+        // to the unit, a container that ends by itself has failed
+        .runs(
+            Command.script(
+                "systemctl stop -- %1$s\nsystemctl reset-failed -- %1$s 2> /dev/null || true"
+                    .formatted(ContainerUnit.name(layer))))
         .check(LxcGuards.isStopped(layer))
         .needs(below())
         .provides(Condition.stopped(layer.name(), node))
@@ -146,20 +155,20 @@ record ContainerLifecycle(Lxc layer, NodeName node, Context context, boolean con
         .toList();
   }
 
-  /** Stops the container through its unit, or directly if it was started without the unit. */
-  String stopScript() {
-    return Script.of(
-            """
-            systemctl stop -- @unit@
-            @readState@
-            if [ "$state" != STOPPED ] && [ "$state" != none ]; then
-              lxc-stop --lxcpath=@lxcPath@ --name=@name@ --timeout=60
-            fi""")
-        .withShell("unit", ContainerUnit.name(layer))
-        .withShell("readState", LxcShell.state(layer))
-        .withShell("lxcPath", ContainerPaths.REGISTRY)
-        .withShell("name", layer.name())
-        .text();
+  /** Status 2 is for a container that has ended meanwhile (lxc-stop(1)). */
+  private Command shutDown() {
+    String stop =
+        "lxc-stop --lxcpath=%s --name=%s".formatted(ContainerPaths.REGISTRY, layer.name());
+    String timed =
+        new TimedStop(layer, context)
+            .ofGuest(
+                stop + " --nokill --timeout=$limit || [ $? = 2 ]", stop + " --kill || [ $? = 2 ]");
+    return Command.script(
+        """
+        %s
+        if [ "$state" != STOPPED ] && [ "$state" != none ]; then
+        %sfi"""
+            .formatted(LxcShell.state(layer), timed.indent(2)));
   }
 
   /**

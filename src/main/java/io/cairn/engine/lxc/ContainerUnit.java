@@ -3,6 +3,7 @@ package io.cairn.engine.lxc;
 import io.cairn.contract.step.ManagedFile;
 import io.cairn.contract.systemd.Admission;
 import io.cairn.contract.systemd.Units;
+import io.cairn.contract.timeout.TimeLimits;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Lxc;
 import io.cairn.graph.name.LayerName;
@@ -25,7 +26,8 @@ final class ContainerUnit {
    *
    * <p>The unit saves a copy of the configuration at start, to tell later whether a change needs a
    * restart. The container runs in the foreground, so that systemd notices its exit. {@code
-   * lxc-stop} asks its init to shut down, and kills it after the timeout.
+   * lxc-stop} asks its init to shut down, and exits with 1 at the timeout, or with 2 if the
+   * container does not run (lxc-stop(1)).
    */
   static ManagedFile file(Lxc layer, Cluster cluster) {
     ContainerPaths place = ContainerPaths.of(layer, cluster);
@@ -51,8 +53,8 @@ final class ContainerUnit {
             Type=simple
             ExecStartPre=/usr/bin/install -D --mode=0600 @config@ @startedConfig@
             ExecStart=/usr/bin/lxc-start --foreground --lxcpath=@lxcPath@ --name=@name@
-            ExecStop=/usr/bin/lxc-stop --lxcpath=@lxcPath@ --name=@name@ --timeout=60
-            TimeoutStopSec=90
+            ExecStop=/bin/sh -c '"$$@" --nokill --timeout=@stop@; status=$$?; [ $$status = 1 ] || exit $$status; echo "<3>no shutdown within @stop@ s: killing the container"; "$$@" --kill' sh lxc-stop --lxcpath=@lxcPath@ --name=@name@
+            TimeoutStopSec=@unitStop@
             KillMode=mixed
             Delegate=yes
             Restart=on-failure
@@ -62,6 +64,8 @@ final class ContainerUnit {
         .withShell("startedConfig", place.started())
         .withShell("lxcPath", ContainerPaths.REGISTRY)
         .withShell("name", layer.name())
+        .withShell("stop", TimeLimits.of(layer).stop())
+        .withShell("unitStop", TimeLimits.of(layer).unitStop())
         .text();
   }
 }

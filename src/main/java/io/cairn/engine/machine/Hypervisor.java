@@ -24,8 +24,8 @@ sealed interface Hypervisor permits Libvirt, Xen {
   String keeper();
 
   /**
-   * The script that the VM's unit runs: start, stop, shut-down, end, hold and let-go, each with the
-   * VM's name.
+   * The script that the VM's unit runs: start, stop, try-stop, shut-down, end, hold and let-go,
+   * each with the VM's name.
    */
   ManagedFile script();
 

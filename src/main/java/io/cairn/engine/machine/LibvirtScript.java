@@ -1,6 +1,8 @@
 package io.cairn.engine.machine;
 
 import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.step.StepWarning;
+import io.cairn.contract.timeout.TimeLimits;
 import io.cairn.shell.Script;
 
 /**
@@ -21,5 +23,11 @@ final class LibvirtScript {
   }
 
   private static final String TEXT =
-      Script.resource(LibvirtScript.class, "machine.sh").with("timeout", VmUnit.PATIENCE).text();
+      Script.resource(LibvirtScript.class, "machine.sh")
+          .with("timeout", TimeLimits.GUEST_STOP)
+          .withShell(
+              "warnOfFreeze",
+              StepWarning.shell(
+                  "the file systems of $name may still be frozen; its node keeps trying to thaw them"))
+          .text();
 }

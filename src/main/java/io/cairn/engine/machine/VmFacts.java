@@ -37,6 +37,7 @@ record VmFacts(
     Optional<String> id,
     boolean startsByItself,
     boolean hasSeed,
+    boolean staysFrozen,
     boolean hasProcessor,
     Optional<String> cpu,
     boolean lacksHvm,
@@ -47,7 +48,7 @@ record VmFacts(
     List<String> serials,
     Optional<String> state,
     ReadyState ready) {
-  /** The same time that a start waits for {@code ready}. */
+  /** The default time that a start waits for {@code ready}. */
   static final Duration BOOT_TIMEOUT = Duration.ofMinutes(5);
 
   static VmFacts of(VirtualMachine layer, NodeFacts facts) {
@@ -60,6 +61,7 @@ record VmFacts(
         first(lines, "defined"),
         first(lines, "autostart").isPresent(),
         first(lines, "seed").isPresent(),
+        first(lines, "frozen").isPresent(),
         first(lines, "processor").isPresent(),
         first(lines, "cpu"),
         lines.contains("hvm no"),

@@ -10,6 +10,7 @@ import io.cairn.contract.step.Guard;
 import io.cairn.contract.step.NodeCondition;
 import io.cairn.contract.step.PlanSymbol;
 import io.cairn.contract.step.Step;
+import io.cairn.contract.timeout.TimedStop;
 import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
@@ -32,14 +33,14 @@ record VmLifecycle(VirtualMachine layer, NodeName node, Context context) {
   }
 
   Step restart(String why) {
-    return starting("restart", "Restart the VM", why)
+    return starting("restart", "Restart the VM", why, shutDown())
         .mark(PlanSymbol.CHANGE)
         .effect(Effect.DISRUPTIVE)
         .build();
   }
 
   /** Stops the unit first, in case it has missed the end of its VM. */
-  private Step.Builder starting(String verb, String intent, String why) {
+  private Step.Builder starting(String verb, String intent, String why, Command... before) {
     VmDisk disk = VmDisk.of(layer, node, context);
     Step.Builder step = Step.layer(layer.name(), verb, node).says(intent, why);
     disk.isTheOneMeant().forEach(step::guard);
@@ -48,6 +49,7 @@ record VmLifecycle(VirtualMachine layer, NodeName node, Context context) {
     // the disk is complete: a stale creation marker would allow overwriting its data later
     return step.guard(disk.isWhole())
         .runs(new VmPaths(layer).begun().end())
+        .runs(before)
         .runs(
             Command.script(
                 """
@@ -74,11 +76,7 @@ record VmLifecycle(VirtualMachine layer, NodeName node, Context context) {
   QuiesceHooks still() {
     String script = "sh " + hypervisor().script().path() + " %s " + layer.name();
     return new QuiesceHooks(
-        layer.name(),
-        isRunning(),
-        "",
-        script.formatted("hold"),
-        script.formatted("let-go") + " || true");
+        layer.name(), isRunning(), "", script.formatted("hold"), script.formatted("let-go"));
   }
 
   Guard isRunning() {
@@ -104,12 +102,26 @@ record VmLifecycle(VirtualMachine layer, NodeName node, Context context) {
     return "{ echo \"the VM is ${state:-not running}\"; exit 1; }";
   }
 
+  /** The script of an older Cairn ignores try-stop, and leaves the stop to the unit. */
+  private Command shutDown() {
+    String script = "sh " + hypervisor().script().path() + " %s " + layer.name() + " %s";
+    String timed =
+        new TimedStop(layer, context)
+            .ofGuest(script.formatted("try-stop", "$limit"), script.formatted("stop", "0"));
+    return Command.script(
+        """
+        %sif [ "$state" = running ] || [ "$state" = paused ]; then
+        %sfi"""
+            .formatted(hypervisor().state(), timed.indent(2)));
+  }
+
   /** Stops the VM through its unit, and directly if it was started without the unit. */
   Step stop(String why) {
     return Step.layer(layer.name(), "stop", node)
         .says("Stop the VM", why)
         .mark(PlanSymbol.CHANGE)
         .effect(Effect.DISRUPTIVE)
+        .runs(shutDown())
         .runs(
             Command.script(
                 Script.of(

@@ -79,9 +79,11 @@ final class VmProbes {
             unit @unit@; printf 'enabled %s\nunit %s\nresult %s\n' "$enabled" "$active" "$result"
             @hypervisor@
             [ ! -e @seed@ ] || echo 'seed yes'
+            [ ! -e @frozen@ ] || echo 'frozen yes'
             size=$(cat @sizeFile@ 2> /dev/null) && echo "size $size"
             @ready@exit 0""")
         .with("unit", unit)
+        .with("frozen", "/run/cairn/machines/" + layer.name() + ".freeze.stuck")
         .withShell("hypervisor", hypervisor.probe() + unbooted(layer, hypervisor))
         .with("seed", new VmPaths(layer).seed())
         .with("sizeFile", new VmPaths(layer).size())

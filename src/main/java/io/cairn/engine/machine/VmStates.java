@@ -88,6 +88,10 @@ record VmStates(VirtualMachine layer, Context context) {
   }
 
   private LayerState running(NodeName node, VmFacts seen) {
+    if (seen.staysFrozen()) {
+      String detail = "its guest agent does not confirm the thaw after a snapshot";
+      return state(node, Health.FAILED, Activity.inUse("frozen"), detail, List.of());
+    }
     if (seen.hasFailedToBoot()) {
       String detail =
           "the VM has neither written to its disk nor sent a packet for %d min; see its console"

@@ -3,6 +3,7 @@ package io.cairn.engine.machine;
 import io.cairn.contract.step.ManagedFile;
 import io.cairn.contract.systemd.Admission;
 import io.cairn.contract.systemd.Units;
+import io.cairn.contract.timeout.TimeLimits;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.VirtualMachine;
@@ -12,8 +13,6 @@ import java.util.stream.Stream;
 
 /** The service unit of a VM. */
 final class VmUnit {
-  /** The time that a guest has to shut down, in seconds. */
-  static final int PATIENCE = 120;
 
   private VmUnit() {}
 
@@ -49,19 +48,20 @@ final class VmUnit {
 
   /**
    * Pacemaker's agent kills the unit of an unresponsive VM after 5 s, which ends ExecStop= but not
-   * the guest. The first ExecStopPost= then shuts the guest down. If the agent kills that one too,
-   * its "-" lets the second power the guest off (systemd.service(5)).
+   * the guest. The first ExecStopPost= then shuts the guest down, within the default time. If the
+   * agent kills that one too, its "-" lets the second power the guest off (systemd.service(5)).
    */
   private static String service(VirtualMachine layer, Hypervisor hypervisor) {
+    TimeLimits limits = TimeLimits.of(layer);
     return Script.of(
             """
 
             [Service]
             ExecStartPre=/usr/bin/install -D --mode=0600 @definition@ @started@
-            @start@ExecStop=/bin/sh @script@ stop @name@
+            @start@ExecStop=/bin/sh @script@ stop @name@ @stop@
             ExecStopPost=-/bin/sh @script@ shut-down @name@
             ExecStopPost=/bin/sh @script@ end @name@
-            TimeoutStartSec=300
+            TimeoutStartSec=@startTimeout@
             TimeoutStopSec=@timeout@
             KillMode=mixed
             Restart=on-failure
@@ -72,7 +72,9 @@ final class VmUnit {
         .withShell("start", hypervisor.service())
         .withShell("script", hypervisor.script().path())
         .withShell("name", layer.name())
-        .withShell("timeout", PATIENCE + 60)
+        .withShell("stop", limits.stop())
+        .withShell("startTimeout", limits.start())
+        .withShell("timeout", limits.unitStop())
         .text();
   }
 }

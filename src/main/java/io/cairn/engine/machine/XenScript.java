@@ -1,6 +1,7 @@
 package io.cairn.engine.machine;
 
 import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.timeout.TimeLimits;
 import io.cairn.shell.Script;
 
 /**
@@ -25,5 +26,5 @@ final class XenScript {
   }
 
   private static final String TEXT =
-      Script.resource(XenScript.class, "xen.sh").with("timeout", VmUnit.PATIENCE).text();
+      Script.resource(XenScript.class, "xen.sh").with("timeout", TimeLimits.GUEST_STOP).text();
 }

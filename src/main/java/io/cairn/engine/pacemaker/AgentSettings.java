@@ -9,6 +9,8 @@ import io.cairn.contract.readiness.HealthCheck;
 import io.cairn.contract.readiness.Monitored;
 import io.cairn.contract.step.ManagedFile;
 import io.cairn.contract.systemd.Units;
+import io.cairn.contract.timeout.StackLimits;
+import io.cairn.contract.timeout.TimeLimits;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.ExistingLayer;
@@ -19,6 +21,8 @@ import io.cairn.graph.Luks;
 import io.cairn.graph.LvmLayer;
 import io.cairn.graph.Partition;
 import io.cairn.graph.Raid;
+import io.cairn.graph.Service;
+import io.cairn.graph.Timed;
 import io.cairn.graph.TopLayer;
 import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
@@ -92,6 +96,7 @@ record AgentSettings(Members members, NodeName node, Engines engines, NodeFacts 
                     checks(),
                     HealthCheck::unit,
                     each -> "tolerance=" + each.tolerance().toSeconds()))
+            .withShell("limits", limits())
             .withShell(
                 "checks",
                 caseStatement(
@@ -105,6 +110,30 @@ record AgentSettings(Members members, NodeName node, Engines engines, NodeFacts 
             .text()
         + (members.haveFinalVote() ? "\nwitness_port=" + Qdevice.PORT + "\n" : "")
         + new Failback(members).setting();
+  }
+
+  private String limits() {
+    Cluster cluster = members.cluster();
+    return caseStatement(
+        members.resources().stream()
+            .flatMap(resource -> StackLimits.workloads(resource, cluster))
+            .distinct()
+            .toList(),
+        layer -> Units.active(layer, cluster).orElseThrow(),
+        AgentSettings::limits);
+  }
+
+  private static String limits(Timed layer) {
+    TimeLimits limits = TimeLimits.of(layer);
+    String undeclared =
+        (layer.timeouts().start().isEmpty() ? "start," : "")
+            + (layer.timeouts().stop().isEmpty() ? "stop" : "");
+    return "start_limit=%d answer_limit=%d stop_limit=%d capped='%s'"
+        .formatted(
+            limits.start(),
+            limits.firstAnswer(),
+            limits.unitStop(),
+            layer instanceof Service ? undeclared : "");
   }
 
   private String networks(Drbd resource) {

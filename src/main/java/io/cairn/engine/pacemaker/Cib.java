@@ -1,5 +1,6 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.contract.timeout.StackLimits;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.DrbdGroup;
 import io.cairn.graph.Priorities;
@@ -72,6 +73,12 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
     // above this load Pacemaker serializes its actions; and right after a node failure, every
     // process that waits for DRBD counts as load (proc_loadavg(5))
     options.addAll(List.of("load-threshold", "1000%"));
+    // after 20 minutes by default, a node that shuts down abandons its stops, and is fenced
+    // (Pacemaker Explained, "Cluster Options")
+    long longestStop = members.resources().stream().mapToLong(this::stopTimeout).max().orElse(0);
+    if (longestStop > 1200) {
+      options.addAll(List.of("shutdown-escalation", longestStop + "s"));
+    }
     noQuorumPolicy(members)
         .or(() -> omitted.shared().stream().findAny().map(_ -> "freeze"))
         .ifPresent(policy -> options.addAll(List.of("no-quorum-policy", policy)));
@@ -136,8 +143,18 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
             CibElement.of("operations")
                 .with(
                     CibElement.operation(id, "monitor", "10s", "120s"),
-                    CibElement.operation(id, "start", "0s", limits.limit(id, "start")),
-                    CibElement.operation(id, "stop", "0s", limits.limit(id, "stop"))));
+                    CibElement.operation(
+                        id,
+                        "start",
+                        "0s",
+                        limits.limit(
+                                id, "start", StackLimits.of(resource, members.cluster()).start())
+                            + "s"),
+                    CibElement.operation(id, "stop", "0s", stopTimeout(resource) + "s")));
+  }
+
+  private long stopTimeout(Drbd resource) {
+    return limits.limit(id(resource), "stop", StackLimits.of(resource, members.cluster()).stop());
   }
 
   private static CibElement nodeAgent() {

@@ -10,13 +10,10 @@ import java.util.regex.Pattern;
  * Pacemaker's start and stop timeouts. An operation that takes longer counts as failed, and a
  * failed stop gets the node fenced.
  *
- * @param seconds the timeouts that the nodes' history calls for, by operation ID; never less than
- *     the default
+ * @param seconds the timeouts that the nodes' history calls for, by operation ID
  */
 record OperationTimeouts(Map<String, Integer> seconds) {
   static final OperationTimeouts USUAL = new OperationTimeouts(Map.of());
-
-  private static final Map<String, Integer> USUAL_SECONDS = Map.of("start", 600, "stop", 300);
 
   // crm_mon(8) has exec-time="15084ms", the configuration timeout="600s"
   private static final Pattern TIME = Pattern.compile("(\\d{1,9})(ms|s)");
@@ -60,8 +57,7 @@ record OperationTimeouts(Map<String, Integer> seconds) {
   }
 
   /** The timeout of {@code start} or {@code stop} for the resource with that ID. */
-  String limit(String resource, String operation) {
-    int usual = USUAL_SECONDS.getOrDefault(operation, 0);
-    return Math.max(usual, seconds.getOrDefault(resource + "-" + operation, 0)) + "s";
+  long limit(String resource, String operation, long derived) {
+    return Math.max(derived, seconds.getOrDefault(resource + "-" + operation, 0));
   }
 }

@@ -92,7 +92,7 @@ final class Scripts {
   }
 
   static String health() {
-    return text("health.sh")
+    return (text("health.sh") + "\n" + text("transitions.sh"))
         .replace("  # PARTS\n", MemberUnits.of("\"$1\"").indent(2))
         .replace("  # DEAD PARTS\n", MemberUnits.dead("\"$1\"").indent(2));
   }

@@ -18,6 +18,7 @@ import io.cairn.contract.step.Step;
 import io.cairn.contract.systemd.MemberUnits;
 import io.cairn.contract.systemd.UnitCommands;
 import io.cairn.contract.systemd.Units;
+import io.cairn.contract.timeout.TimedStop;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.Service;
@@ -157,9 +158,11 @@ record ServicePlanner(Service layer, NodeName node, Context context) {
             });
     if (!file.isIn(facts)) {
       why.add(
-          cluster().lowerLayers(layer).isEmpty()
-              ? "the unit lacks Cairn's drop-in"
-              : "the unit lacks its dependencies on the lower layers");
+          facts.file(file.path()).found().isPresent()
+              ? "its drop-in differs from the cluster file"
+              : cluster().lowerLayers(layer).isEmpty()
+                  ? "the unit lacks Cairn's drop-in"
+                  : "the unit lacks its dependencies on the lower layers");
       commands.add(
           Command.exec("mkdir", "--parents", "--", file.path().replaceFirst("/[^/]*$", "")));
       commands.add(Command.put(file));
@@ -268,9 +271,12 @@ record ServicePlanner(Service layer, NodeName node, Context context) {
         // systemctl waits only for the units that it is given, and the members stop after this one
         .runs(
             Command.script(
-                "systemctl stop -- %s $(%s)"
-                    .formatted(
-                        Shell.quote(layer.unit()), MemberUnits.of(Shell.quote(layer.unit())))))
+                new TimedStop(layer, context)
+                    .ofUnits(
+                        "%s $(%s)"
+                            .formatted(
+                                Shell.quote(layer.unit()),
+                                MemberUnits.of(Shell.quote(layer.unit()))))))
         .check(
             Guard.that(
                 layer.unit() + " does not run",

@@ -5,7 +5,9 @@ import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.Service;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The drop-in for a package's own unit. */
@@ -20,9 +22,17 @@ final class ServiceUnit {
     text.append(Units.partOf(layer, cluster));
     mounts(layer, cluster)
         .forEach(mount -> text.append("AssertPathIsMountPoint=" + mount.mount() + "\n"));
-    String checks = Units.unlessYielding(layer, cluster) + MariadbGuard.setting(layer, cluster);
-    text.append(checks.isEmpty() ? "" : "\n[Service]\n" + checks);
+    String settings =
+        Units.unlessYielding(layer, cluster)
+            + MariadbGuard.setting(layer, cluster)
+            + timeout("Start", layer.timeouts().start())
+            + timeout("Stop", layer.timeouts().stop());
+    text.append(settings.isEmpty() ? "" : "\n[Service]\n" + settings);
     return ManagedFile.whole(path(layer), text.toString());
+  }
+
+  private static String timeout(String phase, Optional<Duration> limit) {
+    return limit.map(time -> "Timeout%sSec=%d\n".formatted(phase, time.toSeconds())).orElse("");
   }
 
   /** The units that the service depends on, separated by spaces. */

@@ -6,6 +6,7 @@ import io.cairn.graph.Drbd;
 import io.cairn.graph.GlusterVolume;
 import io.cairn.graph.Layer;
 import io.cairn.graph.Mobility;
+import io.cairn.graph.Timed;
 import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Failover;
@@ -22,6 +23,9 @@ record FailureWords(Layer layer, LayerGuide guide, Cluster cluster) {
     List<String> sentences = new ArrayList<>(guide.failure());
     sentences.addAll(followed());
     sentences.add(node());
+    if (layer instanceof Timed workload) {
+      sentences.addAll(new TimeoutWords(workload, cluster).sentences());
+    }
     return sentences;
   }
 

@@ -4,7 +4,10 @@
 set -euo pipefail
 umask 022
 export LC_ALL=C PATH=/usr/sbin:/usr/bin:/sbin:/bin
-name=@name@ unit=@unit@ mount=@mount@ root=@root@ address=@address@ patience=@patience@
+name=@name@ unit=@unit@ mount=@mount@ root=@root@ address=@address@
+patience=@patience@ recovery=@recovery@
+# a command, so that a running application sees a changed value; 0 if none is declared
+stop_timeout() { echo @stopTimeout@; }
 isolation=(@isolation@)
 above=(@above@)
 run=/run/cairn/compose/$name${CAIRN_RESTORED_COPY:+_trial}
@@ -39,13 +42,14 @@ containers() {
 
 # Exit status 75: a container's own health check is still starting, or an update waits for a job.
 judge_containers() {
-  local service state status restarts health count kind starting='' total=0 why=''
+  local service state status restarts health count kind starting='' looping='' why=''
   local -A missing=() job=()
   while read -r service count kind; do missing[$service]=$count job[$service]=$kind; done < "$run/version/services"
   while read -r kind service; do [ "$kind" != job ] || job[$service]=job; done < "$run/version/settings"
   while read -r service state status restarts health; do
     [ -n "${missing[$service]-}" ] || continue
-    missing[$service]=$((${missing[$service]} - 1)) total=$((total + restarts))
+    missing[$service]=$((${missing[$service]} - 1))
+    ! is_looping "$run/restarts-$service.${missing[$service]}" "$restarts" || looping=$service
     case ${job[$service]}:$state:$status:$health in
       job:exited:0:*) ;;
       *:exited:0:*) why="container $service has exited with status 0, and is not in 'jobs'" ;;
@@ -59,26 +63,34 @@ judge_containers() {
   done
   for service in "${!missing[@]}"; do [ "${missing[$service]}" -le 0 ] || why="Docker reports no container for $service"; done
   [ -z "$why" ] || fail "$why"
-  ! is_looping "$total" || fail 'a container is in a restart loop'
+  # many applications exit until their database is up; but a container that is always starting must not pass for a slow one
+  [ -n "$starting" ] || [ -e "$run/has-worked" ] || looping=''
+  [ -z "$looping" ] || fail "container $looping is in a restart loop"
   [ -z "$starting" ] || { echo "$starting" >&2; return 75; }
 }
 
-# A container that its restart policy keeps starting is "running" most of the time. A loop is three restarts in five minutes.
-is_looping() { # RESTARTS
-  local now counted=$1 since
+# A container that its restart policy keeps starting is "running" most of the time. A loop is three restarts in five minutes,
+# and ends after a minute without one.
+is_looping() { # RECORD RESTARTS
+  local now counted since last changed verdict=1
   IFS=. read -r now _ < /proc/uptime
-  [ -s "$run/restarts" ] || echo "$1 $now" > "$run/restarts"
-  read -r counted since < "$run/restarts"
-  [ $(($1 - counted)) -lt 3 ] || [ $((($1 - counted) * 100)) -lt $((now - since)) ] || return 0
-  [ $((now - since)) -le 300 ] || echo "$1 $now" > "$run/restarts"
-  return 1
+  read -r counted since last changed 2> /dev/null < "$1" || counted=$2 since=$now last=$2 changed=$now
+  [ "$2" = "$last" ] || changed=$now
+  if (($2 - counted >= 3 && ($2 - counted) * 100 >= now - since && now - changed < 60)); then
+    verdict=0
+  elif ((now - since > 300)); then
+    counted=$2 since=$now
+  fi
+  echo "$counted $since $2 $changed" > "$1"
+  return $verdict
 }
 check() {
   [ -e "$run/version" ] || fail 'only the Docker daemon runs: an apply was interrupted'
   # by the words "timed out", the resource agent knows a node that may only be short of CPU time
   listed=$(containers) || fail 'the request to Docker timed out'
   judge_containers <<< "${listed:-:}" || return
-  sh "$run/version/ready" "$(cat "$run/docker.pid")"
+  sh "$run/version/ready" "$(cat "$run/docker.pid")" || return
+  [ -e "$run/has-worked" ] || { rm --force -- "$run"/restarts-*; : > "$run/has-worked"; }
 }
 await_healthy() {
   local alive=$SECONDS status why
@@ -88,7 +100,7 @@ await_healthy() {
     [ -e "$run" ] || fail "$unit has ended"
     # Docker does not restart a container in this state
     case $why in container*exited*) fail "$why" ;; esac
-    [ $((SECONDS - alive)) -lt "$patience" ] && [ $SECONDS -lt 3600 ] || fail "$name does not answer: $why"
+    [ $((SECONDS - alive)) -lt "$patience" ] && [ $SECONDS -lt "$recovery" ] || fail "$name does not answer: $why (start-timeout allows more time)"
     progress "waiting: $why"
     sleep 3
   done
@@ -97,7 +109,9 @@ start_unit() {
   systemctl reset-failed -- "$unit" 2> /dev/null || :
   # the start must neither cancel a stop of the layers below, nor promote DRBD after one
   mountpoint --quiet -- "$mount" || fail "$mount is not mounted"
-  systemctl --quiet --job-mode=fail start -- "$unit" || fail "$unit did not start; see: cairn logs $name"
+  systemctl --quiet --job-mode=fail start -- "$unit" && return
+  [ "$(systemctl show --property=Result --value -- "$unit")" != timeout ] || fail "$name did not start within its start-timeout"
+  fail "$unit did not start; see: cairn logs $name"
 }
 start() { start_unit; await_healthy; }
 # The units of the layers above stop with this one.
@@ -106,7 +120,11 @@ resume_above_at_exit() {
   for each in "${above[@]}"; do ! systemctl --quiet is-active -- "$each" || running+=("$each"); done
   [ ${#running[@]} = 0 ] || trap '! systemctl --quiet is-active -- "$unit" || systemctl start -- "${running[@]}"' EXIT
 }
-restart() { resume_above_at_exit; systemctl stop -- "$unit"; start; }
+stop_unit() {
+  systemctl stop -- "$unit" || return
+  @warnOfKills@
+}
+restart() { resume_above_at_exit; stop_unit; start; }
 @daemon@
 @versions@
 [ $# != 0 ] || fail "usage: ${0##*/} compose|docker ARGUMENT..."

@@ -1,5 +1,5 @@
 ## The part of compose.sh that runs in the unit, which has network and mount namespaces of its own.
-## Inputs: address isolation mount name patience root run
+## Inputs: address isolation mount name patience root run unit
 # shellcheck shell=bash disable=SC2317,SC2329
 
 on_node() { nsenter --target 1 --net "$@"; }
@@ -62,8 +62,20 @@ start_daemon() {
 
 # Compose stops the containers in the order of their dependencies, which dockerd does not.
 shut_down() {
+  local status=$? grace=() limit killed
   trap '' TERM
-  [ ! -e "$run/version" ] || quietly stop || :
+  if [ $status != 0 ] || [ -e "/run/cairn/pacemaker/hung-$unit" ]; then
+    { sleep 120; kill -KILL $$; } &
+  elif limit=$("$0" stop_timeout) && [ "$limit" != 0 ]; then
+    # the kill is left to systemd, which a move can keep from it
+    grace=(--timeout 604800)
+    # a container that ignores its signal must not keep a database from getting one
+    { sleep $((limit / 2)); for each in $(docker ps --quiet); do docker stop --time 604800 "$each" > /dev/null & done; } &
+  fi
+  [ ! -e "$run/version" ] || quietly stop "${grace[@]}" || :
+  killed=$(containers | awk '$3 == 137 { print $1 }' | paste -s -d ' ') || :
+  [ -z "$killed" ] || echo "<3>killed: $killed"
+  printf %s "$killed" > "${run}_killed"
   if kill "$daemon" 2> /dev/null; then wait "$daemon" || :; fi
 }
 
@@ -85,12 +97,34 @@ serve() {
   fail 'dockerd or pasta has ended'
 }
 
+# Whether "up" has a job or a starting dependency to wait for (Compose, pkg/compose/convergence.go, waitDependencies).
+is_any_at_work() {
+  containers | awk 'NR == FNR { job[$1] = $3 == "job"; next }
+    $2 == "running" && $4 < 3 && (job[$1] || $5 == "starting") { found = 1 } END { exit !found }' "$run/version/services" -
+}
+bring_up() {
+  local up waiting=$SECONDS
+  quietly up --detach --no-build --pull never --remove-orphans &
+  up=$!
+  until timeout 30 tail --follow --sleep-interval=0.2 --pid=$up /dev/null; do
+    ! is_any_at_work || waiting=$SECONDS
+    [ $((SECONDS - waiting)) -lt $((2 * patience)) ] || fail 'Docker does not start the containers'
+  done
+  wait $up
+}
+
 # "up" fails while a dependency is unhealthy, as a database is during a long recovery.
 start_containers() {
-  until [ -S "$run/docker.sock" ] && docker version > /dev/null 2>&1; do kill -0 "$MAINPID"; sleep 0.5; done
+  local failed=''
+  until [ -S "$run/docker.sock" ] && timeout 60 docker --host "unix://$run/docker.sock" version > /dev/null 2>&1; do
+    kill -0 "$MAINPID"
+    [ $SECONDS -lt $((2 * patience)) ] || fail 'the Docker daemon does not answer'
+    sleep 0.5
+  done
   [ -e "$run/version" ] || return 0
-  until quietly up --detach --no-build --pull never --remove-orphans; do
-    [ $SECONDS -lt "$patience" ] && [ -n "$(docker ps --quiet --filter health=unhealthy --filter status=running)" ] || exit 1
+  until bring_up; do
+    [ -n "$(docker ps --quiet --filter health=unhealthy --filter status=running)" ] || exit 1
+    [ $((SECONDS - ${failed:=$SECONDS})) -lt "$patience" ] || fail "a dependency has been unhealthy for $patience s; start-timeout allows more time"
     sleep 3
   done
   sync --file-system -- "$root"

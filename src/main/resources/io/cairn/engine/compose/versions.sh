@@ -75,7 +75,7 @@ place_files() { # VERSION
 }
 
 restart_with() { # VERSION; without containers if it does not exist
-  systemctl stop -- "$unit" || return
+  stop_unit || return
   mkdir --parents -- "${run%/*}"
   ln --symbolic --force --no-target-directory -- "$1" "$run.next"
   (start_unit) || { rm --force -- "$run.next"; return 1; }

@@ -1,10 +1,10 @@
 ## The script that the unit of a KVM guest runs; installed on the nodes.
-# sh machine.sh start|follow|stop|shut-down|end|measure|hold|let-go NAME
+# sh machine.sh start|follow|stop|try-stop|shut-down|end|measure|hold|let-go|thaw NAME [SECONDS]
 # Run by cairn-machine-NAME.service, and by Cairn: measure records the disk sizes that the guest sees; hold
 # quiesces the guest while snapshots are taken.
 set -eu
 export LC_ALL=C
-verb=$1 name=$2
+verb=$1 name=$2 limit=${3:-@timeout@}
 
 libvirt() { virsh --quiet --connect qemu:///system "$@"; }
 # as in "running (booted)", "shut off (shutdown)" (virsh(1), domstate)
@@ -28,6 +28,16 @@ require_whole_disks() {
   done
 }
 
+# The file exists while the guest may be frozen.
+freeze=/run/cairn/machines/$name.freeze
+agent() { timeout "$1" virsh --quiet --connect qemu:///system "$2" -- "$name" > /dev/null 2>&1; } # SECONDS COMMAND
+# The agent takes one command at a time, and refuses this one while frozen (QEMU, qga/main.c, ga_set_frozen).
+is_thawed() { agent 20 domtime; }
+thaw() {
+  agent 40 domfsthaw || [ ! -e "$freeze" ] || is_thawed || state | grep -q '^shut off' || return 1
+  rm -f "$freeze" "$freeze.stuck"
+}
+
 # the clock may jump
 up() { read -r up _ < /proc/uptime; echo "${up%.*}"; }
 
@@ -40,6 +50,7 @@ case $verb in
     case $(state) in
       'shut off'* | crashed*)
         require_whole_disks
+        rm -f "$freeze" "$freeze.stuck"
         # UEFI variables are not replicated, so no start may depend on them (virsh(1), start; since libvirt 8.1)
         libvirt start --force-boot --reset-nvram -- "$name" ;;
     esac
@@ -57,7 +68,7 @@ case $verb in
       waited=$((waited + 1)); sleep 1
     done
     exit 1 ;;
-  stop | shut-down)
+  stop | try-stop | shut-down)
     begun=$(up) asked=
     while true; do
       now=$(state)
@@ -66,9 +77,9 @@ case $verb in
         paused*) libvirt resume -- "$name" || true ;;
       esac
       waited=$(($(up) - begun))
-      # shellcheck disable=SC2170 # the parameter is a number
-      if [ $waited -ge @timeout@ ]; then
-        echo "the VM is still $now @timeout@ s after the shutdown request: forcing it off" >&2
+      if [ $waited -ge "$limit" ]; then
+        [ "$verb" != try-stop ] || exit 1
+        echo "the VM is still $now $limit s after the shutdown request: forcing it off" >&2
         libvirt destroy -- "$name"
         exit 0
       fi
@@ -79,11 +90,25 @@ case $verb in
   end) case $(state) in 'shut off'*) ;; *) libvirt destroy -- "$name" ;; esac ;;
   hold)
     case $(state) in 'shut off'*) exit 0 ;; esac
-    # only the guest agent can make the guest kernel flush its dirty data
-    timeout 20 virsh --quiet --connect qemu:///system domfsfreeze -- "$name" > /dev/null 2>&1 ||
-      echo "no guest agent answers in $name: the snapshot of its file systems is only crash-consistent" >&2
+    exec 8> "$freeze.lock"
+    flock 8
+    # only the guest agent can make the guest kernel flush its dirty data, which may take minutes
+    { is_thawed && : > "$freeze" && agent 3600 domfsfreeze; } ||
+      echo "no guest agent has frozen $name: the snapshot of its file systems is only crash-consistent" >&2
     libvirt suspend -- "$name" ;;
   let-go)
+    # the safety timer has elapsed during a slow freeze: the snapshot gets its minute afterwards
+    flock --nonblock "$freeze.lock" true || { flock "$freeze.lock" true; sleep 60; }
     case $(state) in paused*) libvirt resume -- "$name" ;; esac
-    timeout 20 virsh --quiet --connect qemu:///system domfsthaw -- "$name" > /dev/null 2>&1 || true ;;
+    begun=$(up)
+    until thaw; do
+      if [ $(($(up) - begun)) -ge 120 ]; then
+        : > "$freeze.stuck"
+        systemd-run --quiet --collect --unit="cairn-thaw-$name" sh "$0" thaw "$name" || true
+        @warnOfFreeze@
+        exit 1
+      fi
+      sleep 2
+    done ;;
+  thaw) until thaw; do sleep 5; done ;;
 esac

@@ -1,9 +1,9 @@
 ## The script that the unit of a Xen guest runs; installed on the nodes.
-# sh xen.sh start|stop|shut-down|end|state|hold|let-go NAME
+# sh xen.sh start|stop|try-stop|shut-down|end|state|hold|let-go NAME [SECONDS]
 # Run by cairn-machine-NAME.service, and by Cairn: hold pauses the guest while snapshots are taken.
 set -eu
 export LC_ALL=C
-verb=$1 name=$2
+verb=$1 name=$2 limit=${3:-@timeout@}
 run=/run/cairn/machines/$name
 
 # running, paused or ending; nothing if the domain does not exist (xl(1), list: r b p s c d)
@@ -31,17 +31,17 @@ case $verb in
     forget_seed
     ln -s "$(losetup --find --show --read-only "/var/lib/cairn/machines/$name/seed.iso")" "$run.seed"
     xl create "$run.started" ;;
-  stop | shut-down)
-    [ "$verb" = stop ] || [ "${SERVICE_RESULT-}" = signal ] || exit 0
+  stop | try-stop | shut-down)
+    [ "$verb" != shut-down ] || [ "${SERVICE_RESULT-}" = signal ] || exit 0
     begun=$(up) asked=
     while now=$(state) && [ -n "$now" ]; do
       # the xl process that would remove the domain was killed
       [ "$verb $now" != 'shut-down ending' ] || break
       [ "$now" != paused ] || xl unpause "$name" || true
       waited=$(($(up) - begun))
-      # shellcheck disable=SC2170 # the parameter is a number
-      if [ $waited -ge @timeout@ ]; then
-        echo "the VM is still $now @timeout@ s after the shutdown request: forcing it off" >&2
+      if [ $waited -ge "$limit" ]; then
+        [ "$verb" != try-stop ] || exit 1
+        echo "the VM is still $now $limit s after the shutdown request: forcing it off" >&2
         xl destroy "$name"
         break
       fi

@@ -176,23 +176,40 @@ waits_for_peer() {
   [ "$peer_stalls" = yes ]
 }
 
-# Until its first answer a service has five minutes, as in 'cairn apply'. 75: it is alive, and still recovers its data.
+# Sets $tolerance for a silent unit. After a start, whoever asked for it, the first answer has as long as in 'cairn apply'.
+read_patience() {
+  read_tolerance "$unit"
+  [ "$tolerance" != 0 ] && [ -z "$overdue" ] || return 0
+  answered=$now
+  [ ! -s "$run/answered-$unit" ] || read -r answered < "$run/answered-$unit"
+  case $reason in *'shutting down') answered=-1 ;; *) stop_limit=0 ;; esac
+  [ "$started" -le "$answered" ] || rm -f "$run/answered-$unit"
+  [ ! -e "$run/answered-$unit" ] || return 0
+  prolong_restart "$unit"
+  for each in "${answer_limit:-300}" "${stop_limit:-0}"; do [ "$tolerance" -ge "$each" ] || tolerance=$each; done
+}
+
+# 75: it is alive, and still recovers its data.
 judge_check() {
   result=late reason=''
   [ ! -s "$run/result-$unit" ] || read -r result < "$run/result-$unit"
   read -r reason < "$run/reason-$unit"
   case $result:$unit in
-    0:*) : > "$run/answered-$unit"; [ ! -e "$run/silent-$unit" ] || rm -f "$run/silent-$unit"; return ;;
-    75:*) rm -f "$run/silent-$unit"; return ;;
+    0:* | 75:*)
+      [ "$result" != 0 ] || echo "$now" > "$run/answered-$unit"
+      for each in "$run/silent-$unit" "$run/hung-$unit"; do [ ! -e "$each" ] || rm -f "$each"; done
+      return ;;
     late:*.mount) return ;;
     *.mount) fail fatal "is not writable: $reason"; return ;;
   esac
   ! waits_for_peer || { rm -f "$run/silent-$unit"; pending=yes; return; }
+  ! may_be_frozen || { pending=yes; return; }
+  ! is_under_way "$unit" || { rm -f "$run/silent-$unit"; prolong_restart "$unit"; pending=yes; return; }
   since=$begun
   if [ -s "$run/silent-$unit" ]; then read -r since < "$run/silent-$unit"; else echo "$since" > "$run/silent-$unit"; fi
-  read_tolerance "$unit"
-  [ -e "$run/answered-$unit" ] || [ "$tolerance" = 0 ] || [ "$tolerance" -gt 300 ] || tolerance=300
+  read_patience
   if [ $((now - since)) -ge "$tolerance" ] && { [ "$tolerance" = 0 ] || [ $((now - since)) -ge 300 ] || ! is_starved; }; then
+    : > "$run/hung-$unit"
     fail silent "has not answered for $((now - since)) s${reason:+: $reason}"
   else
     pending=yes
@@ -219,6 +236,7 @@ examine() { # [units-only]
     if is_looping; then
       fail fatal 'is in a restart loop'
     elif [ -n "$job" ] || { [ "$active" != active ] && [ "$active" != inactive ] && [ "$active" != failed ]; }; then
+      [ $# != 0 ] || prolong_restart "$unit"
       pending=yes
     elif [ "$active" != active ] || has_broken_parts; then
       fail ended 'does not run'

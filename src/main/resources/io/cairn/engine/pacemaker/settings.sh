@@ -14,6 +14,11 @@ read_tolerance() { # UNIT; in seconds, empty if the unit has no check
   @tolerances@
 }
 
+read_limits() { # UNIT; in seconds, empty unless the unit is a workload's
+  start_limit='' answer_limit='' stop_limit='' capped=''
+  @limits@
+}
+
 check_health() { # UNIT; 0: it answers, 75: it is alive and still starting
   @checks@
 }

@@ -25,9 +25,11 @@ say() { logger --tag cairn-stack --priority "daemon.$1" "$resource: $2"; last_wo
 # Pacemaker shows this line beside the failure (Pacemaker Administration, "Resource Agents").
 give_up() { echo "ocf-exit-reason:${1:-$last_words}" >&2; }
 
+layer_units() { sed -n 's/^Wants=//p' "/etc/systemd/system/$target" | grep -v -e '^cairn-boot-' -e '^cairn-primary-'; }
+
 # Omits units that yield to another resource: systemd stops those at times.
 units() {
-  sed -n 's/^Wants=//p' "/etc/systemd/system/$target" | grep -v -e '^cairn-boot-' -e '^cairn-primary-' |
+  layer_units |
     while read -r unit; do
       file=/etc/systemd/system/$unit
       [ ! -e "$file.d/cairn.conf" ] || file=$file.d/cairn.conf
@@ -56,11 +58,14 @@ is_active() {
 
 # A hung process ignores its stop signal, and a stop that times out would have the node fenced.
 terminate() {
+  : > "$run/hung-$1"
   # shellcheck disable=SC2046
   set -- "$1" $(parts "$1")
   timeout 5 systemctl stop -- "$@" && return
   # Docker kills a hung container itself, and the other containers may have data to save
-  case $1 in cairn-compose-*) ;; *) systemctl kill --signal=KILL -- "$@" 2> /dev/null ;; esac
+  case $1 in cairn-compose-*) return ;; esac
+  (say err "$1 neither answers nor stops: killing it") # keeps $last_words
+  systemctl kill --signal=KILL -- "$@" 2> /dev/null
 }
 
 restart() { # UNIT
@@ -343,9 +348,9 @@ stop() {
 }
 
 case $1 in
-  start) load; start ;;
+  start) load; supervise start 600; start ;;
   # at this priority the journal is synced at once, and keeps the cause through the fencing (journald.conf(5), SyncIntervalSec=)
-  stop) load; stop || { say crit 'the stop has failed: Pacemaker fences this node'; exit 1; } ;;
+  stop) load; supervise stop 300; stop || { say crit 'the stop has failed: Pacemaker fences this node'; exit 1; } ;;
   monitor | status) load; monitor ;;
   validate-all) [ -n "$resource" ] || exit 2 ;;
   meta-data)

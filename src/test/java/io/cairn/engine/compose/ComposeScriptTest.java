@@ -87,6 +87,7 @@ class ComposeScriptTest {
   @CsvSource({
     "web running 0 0 healthy, init exited 0 0, exit 0",
     "web running 0 2, init exited 0 0, exit 0",
+    "web running 0 7, init exited 0 0, exit 0",
     "web running 0 0 starting, init exited 0 0, exit 75",
     "web running 0 0, init running 0 0, the job init is running",
     "web running 0 0 unhealthy, init exited 0 0, web is unhealthy",
@@ -102,10 +103,28 @@ class ComposeScriptTest {
                 """
                 mkdir "$run/version"; cd "$run/version"
                 printf 'web 1 server\\ninit 1 server\\n' > services; echo job init > settings
-                is_looping 0 || :
+                is_looping "$run/restarts-web.0" 0 || :
                 { echo %s; echo %s; } | judge_containers
                 """
                     .formatted(web, init)))
+        .contains(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 0, exit 0", "4, 0, container web is in a restart loop", "4, 60, exit 0"})
+  void aRestartLoopIsOneContainersAndEndsAfterAStableMinute(
+      int restarts, int stable, String verdict) throws Exception {
+    assertThat(
+            run(
+                """
+                mkdir "$run/version"; cd "$run/version"
+                printf 'web 1 server\\ndb 1 server\\n' > services; : > settings; : > ../has-worked
+                printf 'web running 0 0\\ndb running 0 0\\n' | judge_containers
+                IFS=. read -r now _ < /proc/uptime
+                echo "0 $((now - 100)) %1$d $((now - %2$d))" > ../restarts-web.0
+                printf 'web running 0 %1$d\\ndb running 0 2\\n' | judge_containers
+                """
+                    .formatted(restarts, stable)))
         .contains(verdict);
   }
 }

@@ -132,6 +132,42 @@ class VmScriptTest {
         .containsExactly("web/register@n1");
   }
 
+  @Test
+  void anAttemptToStopNeverPowersOff() throws IOException {
+    virsh("running (booted)", ":");
+    assertThat(run(LibvirtScript.file(), "try-stop", "")).isEqualTo("exit 1");
+    xl("r-----", ":");
+    assertThat(run(XenScript.file(), "try-stop", "")).isEqualTo("exit 1");
+    assertThat(actions()).containsOnly("shutdown");
+  }
+
+  @Test
+  void aThawIsRepeatedUntilItIsConfirmed() throws IOException {
+    node.with("systemd-run", "");
+    node.with(
+        "virsh",
+        "case $4 in domstate) echo running ;; domfsfreeze) : > busy ;; domtime | domfsthaw) [ ! -e busy ] ;; esac");
+    assertThat(run(LibvirtScript.file(), "hold", "")).isEmpty();
+
+    assertThat(run(LibvirtScript.file(), "let-go", ""))
+        .contains("may still be frozen")
+        .endsWith("exit 1");
+    assertThat(directory.resolve("web.freeze.stuck")).exists();
+    assertThat(node.calls().getLast()).startsWith("systemd-run").endsWith("thaw web");
+
+    node.with("sleep", "rm busy");
+    assertThat(run(LibvirtScript.file(), "thaw", "")).isEmpty();
+    assertThat(directory.resolve("web.freeze.stuck")).doesNotExist();
+  }
+
+  @Test
+  void aGuestWithoutAnAgentIsOnlyPaused() throws IOException {
+    node.with("virsh", "case $4 in domstate) echo running ;; dom*) exit 1 ;; esac");
+    assertThat(run(LibvirtScript.file(), "hold", "")).contains("crash-consistent");
+    assertThat(run(LibvirtScript.file(), "let-go", "")).isEmpty();
+    assertThat(actions()).containsExactly("suspend");
+  }
+
   private void virsh(String state, String onShutdown) throws IOException {
     node.write("state", state + "\n");
     node.with(
@@ -154,7 +190,8 @@ class VmScriptTest {
   private String run(ManagedFile script, String verb, String serviceResult) {
     return node.run(
         "cd %s\nSERVICE_RESULT=%s\nset -- %s web\n%s"
-            .formatted(directory, serviceResult, verb, script.text()));
+            .formatted(
+                directory, serviceResult, verb, script.text().replace("/run/cairn/machines/", "")));
   }
 
   /** The subcommands of virsh and xl that change the guest. */

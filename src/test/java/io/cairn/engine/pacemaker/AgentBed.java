@@ -24,6 +24,7 @@ record AgentBed(Path root) {
         resources=r0 settled=0 ping_addresses=''
         client_networks() { interfaces=eth0 addresses=''; }
         read_tolerance() { tolerance=30; }
+        read_limits() { start_limit=900 answer_limit=300 stop_limit=900; }
         read_repair() { repair=''; }
         check_health() { ask; }
         """);

@@ -53,7 +53,7 @@ class OperationTimeoutsTest {
                 new PacemakerFacts(Set.of(), Optional.empty(), Optional.empty()),
                 new PacemakerFacts(Set.of(), Optional.of(configuration), Optional.of(status))));
 
-    assertThat(limits.limit("cairn-r0", "start")).isEqualTo(limit);
-    assertThat(limits.limit("cairn-r0", "stop")).isEqualTo("300s");
+    assertThat(limits.limit("cairn-r0", "start", 600) + "s").isEqualTo(limit);
+    assertThat(limits.limit("cairn-r0", "stop", 300)).isEqualTo(300);
   }
 }

@@ -1,0 +1,6 @@
+package io.cairn.graph;
+
+/** A layer that runs the user's own programs, which may be slow to start and to stop. */
+public sealed interface Timed extends TopLayer permits Guest, Application {
+  Timeouts timeouts();
+}
