@@ -34,7 +34,7 @@ final class AdmissionScriptTest {
       small: { type: lxc, over: data, image: debian/13, memory: 3G }
       low: { type: lxc, over: data, image: debian/13, memory: 4G }
       high: { type: lxc, over: data, image: debian/13, memory: 6G }
-      test: { type: %s, over: r1, image: debian/12, memory: 5G, yields: r0 }
+      test: { type: TYPE, over: r1, image: debian/12, memory: 5G, yields: r0 }
     """;
 
   private static final String NODE =
@@ -80,7 +80,8 @@ final class AdmissionScriptTest {
     """)
   void admitsWhatFits(String type, String memory, String setUp, String guest, boolean starts) {
     Cluster cluster =
-        switch (ClusterFile.parse("cluster.yaml", FILE.formatted(type) + "memory: " + memory)) {
+        switch (ClusterFile.parse(
+            "cluster.yaml", FILE.replace("TYPE", type) + "memory: " + memory)) {
           case ParseResult.Parsed(var parsed) -> parsed.cluster();
           case ParseResult.Rejected(var problems) -> throw new AssertionError(problems.toString());
         };
