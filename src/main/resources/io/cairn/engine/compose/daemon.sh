@@ -29,6 +29,13 @@ connect() {
     --host-lo-to-ns-lo --tcp-ns none --udp-ns none "${ports[@]}" &
   forwarder=$!
   until [ -n "$(ip route show default 2> /dev/null)" ]; do kill -0 $forwarder; sleep 0.2; done
+  # pasta sends new clients to the source of the last packet that it saw (passt, tap.c, addr_seen), and Docker does not
+  # masquerade the late end of a connection that conntrack has forgotten (moby, issue 18630)
+  tc -batch - << END
+qdisc add dev node clsact
+filter add dev node egress protocol ip prio 1 u32 match ip src 169.254.2.1/32 action pass
+filter add dev node egress protocol ip prio 2 u32 match u32 0 0 action drop
+END
   # Docker takes no subnet that has an on-link route (moby 26, libnetwork/netutils/utils_linux.go, CheckRouteOverlaps)
   for network in $(on_node ip -4 route | awk '/^(172|192)\./ { print $1 }'); do ip route replace "$network" dev node; done
   if grep --quiet --no-messages '^nameserver[[:space:]]*127\.' /etc/resolv.conf; then

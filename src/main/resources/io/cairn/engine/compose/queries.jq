@@ -21,9 +21,13 @@ def anonymous($service; $image):
     | [(.volumes[]?.target), ($image.Config.Volumes // {} | keys[]) | trimmed] - $mounted | unique
     | map({type: "volume", source: ("anonymous." + $service + (@uri | gsub("%2F"; ".") | gsub("[^A-Za-z0-9_.-]"; "_"))), target: .})
   end;
+# These options are meant for the default driver of an ordinary Docker, and journald rejects them.
+def logging:
+  if .logging.driver == null and any(.logging.options // {} | keys[]; IN("max-size", "max-file", "compress"))
+  then {logging: (.logging + {driver: "json-file"})} else {} end;
 # Compose does not recreate a container for a changed config or secret (docker/compose, issue 11900), but for a changed label.
 def override($images; $version):
   [services_by_build | to_entries[] | $images[.key] as $image | .value | .key as $service | .value |=
     {image: $image.Id, volumes: (anonymous($service; $image) + [.volumes[]? | select(is_socket) | .source = "/run/docker/docker.sock"])}
-    + if .configs or .secrets then {labels: {"io.cairn.version": $version}} else {} end]
+    + logging + if .configs or .secrets then {labels: {"io.cairn.version": $version}} else {} end]
   | {services: from_entries, volumes: ([.[].value.volumes[] | select(.type == "volume") | {(.source): {}}] | add // {})};
