@@ -90,7 +90,7 @@ class ShellCheckTest {
         assertThat(file.toString())
             .as("a script that silences SC2154 in place of '## Inputs: NAME...'")
             .matches(
-                ".*/(export/.*|pacemaker/(fence-peer|health|node|pacemaker|replica|stack)\\.sh)");
+                ".*/(export/.*|pacemaker/(fence-peer|health|node|pacemaker|replica|stack|transitions)\\.sh)");
       }
     }
   }
