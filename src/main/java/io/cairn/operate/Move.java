@@ -337,7 +337,8 @@ public final class Move {
     for (RunEvent.Ended end : report.failures()) {
       if (end.result() instanceof StepResult.Failed(_, var reply)
           && reply.exit() == TimedStop.SPARED
-          && end.step().subject() instanceof Subject.OfLayer(var layer)) {
+          && end.step().subject() instanceof Subject.OfLayer(var layer)
+          && end.step().provides().contains(Condition.stopped(layer, end.step().node()))) {
         return Optional.of(new Outcome.Spared(report, layer, end.step().node()));
       }
     }

@@ -135,7 +135,7 @@ record ContainerLifecycle(Lxc layer, NodeName node, Context context, boolean con
         .mark(PlanSymbol.CHANGE)
         .effect(Effect.DISRUPTIVE)
         .runs(shutDown())
-        // to the unit, a container that ends by itself has failed
+        // to the unit, a container that ends without a stop job has failed
         .runs(
             Command.script(
                 "systemctl stop -- %1$s\nsystemctl reset-failed -- %1$s 2> /dev/null || true"

@@ -102,12 +102,17 @@ record VmLifecycle(VirtualMachine layer, NodeName node, Context context) {
     return "{ echo \"the VM is ${state:-not running}\"; exit 1; }";
   }
 
-  /** The script of an older Cairn ignores try-stop, and leaves the stop to the unit. */
+  /** The script of an older Cairn lacks try-stop, and its stop powers the VM off after 120 s. */
   private Command shutDown() {
-    String script = "sh " + hypervisor().script().path() + " %s " + layer.name() + " %s";
+    String script = hypervisor().script().path();
     String timed =
         new TimedStop(layer, context)
-            .ofGuest(script.formatted("try-stop", "$limit"), script.formatted("stop", "0"));
+            .ofGuest(
+                """
+                if grep -q try-stop %1$s; then sh %1$s try-stop %2$s $limit
+                else limit=115; timeout $limit sh %1$s stop %2$s; fi"""
+                    .formatted(script, layer.name()),
+                "sh %s stop %s 0".formatted(script, layer.name()));
     return Command.script(
         """
         %sif [ "$state" = running ] || [ "$state" = paused ]; then

@@ -1,4 +1,4 @@
-## A part of stop-units.sh: waits for the limit, and keeps systemd from killing. A reload sets the timer of a running stop anew
+## A part of stop-units.sh: waits for the limit, and keeps systemd from killing. A reload resets the timer of a running stop
 ## (systemd, src/core/service.c, service_coldplug_timeout), but takes seconds, so only a slow stop gets one.
 ## Inputs: drop_ins limit units
 # shellcheck disable=SC2016,SC2086

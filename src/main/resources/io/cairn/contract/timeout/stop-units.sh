@@ -7,6 +7,10 @@ if ! stops_within 1; then
   drop_ins=$(printf '/run/systemd/system/%s.d/zz-cairn-spared.conf ' $units)
   @slow@
   systemctl stop -- $units
-  ! systemctl show --property=Result -- $units | grep -q -x Result=timeout || killed=yes
+  if systemctl show --property=Result -- $units | grep -q -x Result=timeout; then
+    ## with SendSIGKILL=no, as in mariadb.service, systemd has left the processes running (systemd.kill(5))
+    systemctl kill --signal=KILL -- $units 2> /dev/null || :
+    killed=yes
+  fi
   [ -z "$killed" ] || @killed@
 fi

@@ -64,6 +64,12 @@ class TimedStopTest {
   }
 
   @Test
+  void processesThatSystemdHasLeftAreKilled() throws IOException {
+    assertThat(stop("", context -> context)).contains("was killed");
+    assertThat(node.calls()).endsWith("systemctl kill --signal=KILL -- db.service");
+  }
+
+  @Test
   void anyOtherStopKillsWithAWarning() throws IOException {
     assertThat(StepWarning.in(stop(", stop-timeout: 2m", context -> context)))
         .singleElement()
