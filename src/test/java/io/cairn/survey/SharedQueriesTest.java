@@ -9,6 +9,7 @@ import io.cairn.cluster.ParseResult;
 import io.cairn.cluster.yaml.FileText;
 import io.cairn.contract.ScratchRoot;
 import io.cairn.contract.fact.Probe;
+import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Reply;
 import io.cairn.shell.Shell;
@@ -32,7 +33,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class SharedQueriesTest {
   // no tick, and so a single worker, however busy this computer is
-  private static final Deadlines ONE_WORKER = new Deadlines(Duration.ofMinutes(5), 1, 1, 1, 1, 1);
+  static final Deadlines ONE_WORKER = new Deadlines(Duration.ofMinutes(5), 1, 1, 1, 1, 1);
+
+  private static final Path EXAMPLE = Path.of("examples/ha.yaml");
+  // as measured, with subshells
+  private static final int PROCESSES_PER_SERVICE = 26;
 
   private static final String STANDBY =
       """
@@ -44,7 +49,7 @@ final class SharedQueriesTest {
 
   private final Path directory;
 
-  private record Result(Map<String, String> replies, List<String> calls) {}
+  private record Result(Map<String, String> replies, List<String> calls, int processes) {}
 
   SharedQueriesTest(@TempDir Path directory) {
     this.directory = directory;
@@ -55,17 +60,9 @@ final class SharedQueriesTest {
   void onlyToolsThatReadADeviceAreCalledForEachService(int services) throws IOException {
     Map<String, Integer> expected = new TreeMap<>();
     Stream.of(
-            "lsblk",
-            "pvs",
-            "vgs",
-            "lvs",
-            "lvmconfig",
-            "dpkg-query",
-            "ss",
-            "cibadmin",
-            "crm_mon",
-            "crm_simulate")
+            "lsblk", "lvm", "lvmconfig", "dpkg-query", "ss", "cibadmin", "crm_mon", "crm_simulate")
         .forEach(tool -> expected.put(tool, 1));
+    Stream.of("pvs", "vgs", "lvs").forEach(tool -> expected.put(tool, 0));
     // list-units and show; with sizes and without; interfaces, two default routes and floating IPs
     expected.putAll(Map.of("systemctl", 2, "findmnt", 2, "ip", 4));
     Stream.of("blockdev", "wipefs", "dumpe2fs").forEach(tool -> expected.put(tool, services));
@@ -76,6 +73,21 @@ final class SharedQueriesTest {
     expected.forEach(
         (tool, count) ->
             assertThat(Collections.frequency(calls, tool)).as("%s", tool).isEqualTo(count));
+  }
+
+  @Test
+  void theFixtureOfTwentyServicesAsksEachToolOnce() throws IOException {
+    Result one = fixture(1);
+    Result twenty = fixture(20);
+
+    assertThat(twenty.calls())
+        .containsOnlyOnce("lvm", "cibadmin", "crm_mon")
+        .doesNotContain("pvs", "vgs", "lvs");
+    // list-units and show
+    assertThat(Collections.frequency(twenty.calls(), "systemctl")).isEqualTo(2);
+    assertThat(Collections.frequency(twenty.calls(), "wipefs")).isEqualTo(20);
+    assertThat((twenty.processes() - one.processes()) / 19)
+        .isLessThanOrEqualTo(PROCESSES_PER_SERVICE);
   }
 
   @Test
@@ -160,9 +172,8 @@ final class SharedQueriesTest {
   }
 
   private List<Probe> probes(int services) throws IOException {
-    Path example = Path.of("examples/ha.yaml");
     StringBuilder text =
-        new StringBuilder(Files.readString(example).replaceFirst("(?s)\nlayers:.*", "\n"))
+        new StringBuilder(Files.readString(EXAMPLE).replaceFirst("(?s)\nlayers:.*", "\n"))
             .append("failover: automatic\nwitness: arbiter\nlayers:\n")
             .append("  vg: { type: vg, over: /dev/disk/by-id/virtio-data, nodes: [db1, db2] }\n");
     for (int i = 1; i <= services; i++) {
@@ -180,10 +191,28 @@ final class SharedQueriesTest {
           """
               .formatted(i, 10 + i, keys));
     }
-    FileText file = FileText.of(text.toString().getBytes(StandardCharsets.UTF_8));
-    return switch (ClusterFile.parse("cluster.yaml", file, Map.of(), new NeighborFiles(example))) {
-      case ParseResult.Parsed(var parsed) ->
-          Replay.probes(parsed.cluster(), new NodeName("db1"), AllEngines.build());
+    return Replay.probes(parse(text.toString()), new NodeName("db1"), AllEngines.build());
+  }
+
+  /** The survey of a node that runs the fixture's first services. */
+  private Result fixture(int services) throws IOException {
+    String text = Files.readString(Path.of("scenarios/fixtures/twenty-services.yaml"));
+    Cluster cluster =
+        parse(text.replaceFirst("(?m)^  app" + (services + 1) + ":.*\n(  app.*\n)*", ""));
+    return survey(
+        services,
+        Replay.probes(cluster, new NodeName("n1"), AllEngines.build()),
+        """
+        for i in $(seq $services); do
+          mv /dev/mapper/vg-lv$i /dev/mapper/vg-app$i--disk; mknod /dev/drbd$i b 240 240
+          ip address add 10.1.0.$((100 + i))/24 dev lo
+        done""");
+  }
+
+  private static Cluster parse(String text) {
+    FileText file = FileText.of(text.getBytes(StandardCharsets.UTF_8));
+    return switch (ClusterFile.parse("cluster.yaml", file, Map.of(), new NeighborFiles(EXAMPLE))) {
+      case ParseResult.Parsed(var parsed) -> parsed.cluster();
       case ParseResult.Rejected(var problems) -> throw new AssertionError(problems);
     };
   }
@@ -196,7 +225,13 @@ final class SharedQueriesTest {
             directory.resolve("survey"),
             "progress() { :; }\n" + script.textWithPreviews("").replace("/proc/drbd", "/run/drbd"));
     String node =
-        "mount -t proc proc /proc; services=%s\n%s\n%s\nsh /run/survey; echo CALLS; cat /run/calls"
+        """
+        mount -t proc proc /proc; services=%s
+        %s
+        %s
+        # the PIDs of this namespace are consecutive
+        : & first=$!; sh /run/survey; : & last=$!
+        echo CALLS; cat /run/calls; echo $((last - first - 1))"""
             .formatted(services, Shell.resource(SharedQueriesTest.class, "active-node.sh"), change);
     String output =
         new ScratchRoot(Files.createDirectories(directory.resolve("root")))
@@ -208,7 +243,9 @@ final class SharedQueriesTest {
     assertThat(answers.unanswered().values()).allMatch(why -> why.startsWith("it failed"));
     Map<String, String> replies = new TreeMap<>(answers.unanswered());
     answers.replies().forEach((name, reply) -> replies.put(name, comparable(reply)));
-    return new Result(replies, output.substring(output.indexOf("CALLS\n")).lines().toList());
+    List<String> calls = output.substring(output.indexOf("CALLS\n")).lines().toList();
+    return new Result(
+        replies, calls.subList(1, calls.size() - 1), Integer.parseInt(calls.getLast()));
   }
 
   /** Without the clock, the script's line numbers and size, and the widths of ss(8)'s columns. */

@@ -6,9 +6,11 @@ tool() { # NAME SHELL
   chmod +x "/usr/local/bin/$1"
 }
 for name in ip ss findmnt dpkg-query cibadmin; do tool "$name" "exec $(command -v "$name") \"\$@\""; done
-for name in lsblk pvs vgs lvs lvmconfig crm_mon corosync-cfgtool corosync-qdevice-tool chronyc smartctl modinfo modprobe blkid; do
+for name in lsblk lvmconfig crm_mon corosync-cfgtool corosync-qdevice-tool chronyc smartctl modinfo modprobe blkid; do
   tool "$name" :
 done
+for name in pv vg lv; do tool ${name}s "printf '{\"report\": [{\"$name\": [\n\n]}]}\n'"; done
+tool lvm "printf '  {\n  \"report\": [\n  ]\n  }\n'"
 tool crm_simulate 'exec cat'
 tool blockdev 'echo 1073741824'
 tool wipefs 'echo ext4'

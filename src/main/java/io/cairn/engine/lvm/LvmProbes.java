@@ -14,6 +14,7 @@ import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.ThinPool;
 import io.cairn.graph.VolumeGroup;
+import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -23,47 +24,19 @@ import java.util.stream.Stream;
 /** The LVM probes of a node. */
 final class LvmProbes {
 
-  // lvmreport(7). LVM need not warn about the shell's open descriptors. The node's report settings
-  // (lvm.conf(5), "report") are reset to their defaults.
-  private static final String REPORT =
-      "LVM_SUPPRESS_FD_WARNINGS=1 %s --config 'report { binary_values_as_numeric=0"
-          + " mark_hidden_devices=1 list_item_separator=\",\" }%s' --all --reportformat json --units b --nosuffix --options %s";
-
-  // --all includes devices that are not physical volumes, and so shows what passes the filter.
-  // "lvm fullreport --all" omits those, and the unused device of a duplicate PV (tools/commands.h:
-  // it lacks ENABLE_ALL_DEVS and ENABLE_DUPLICATE_DEVS).
-  private static final String PV_COLUMNS =
-      "pv_name,pv_uuid,vg_name,pv_attr,dev_size,pv_pe_count,pv_pe_alloc_count,pv_missing,"
-          + "pv_duplicate,pv_in_use,pe_start";
-  private static final String VG_COLUMNS =
-      "vg_name,vg_uuid,vg_attr,vg_extent_size,vg_extent_count,vg_free_count,vg_tags,"
-          + "vg_missing_pv_count,vg_mda_count,vg_autoactivation";
-  private static final String LV_COLUMNS =
-      "vg_name,lv_name,lv_uuid,lv_attr,lv_size,segtype,lv_tags,pool_lv,origin,data_percent,"
-          + "metadata_percent,lv_metadata_size,chunk_size,cache_mode,cache_total_blocks,"
-          + "cache_used_blocks,cache_dirty_blocks,cache_read_hits,cache_read_misses,"
-          + "cache_write_hits,cache_write_misses,kernel_cache_policy,cache_settings,"
-          + "writecache_total_blocks,writecache_free_blocks,writecache_block_size,"
-          + "lv_health_status,seg_monitor,lv_profile,devices";
-
   private static final String SETTINGS_SCRIPT =
       "LVM_SUPPRESS_FD_WARNINGS=1 lvmconfig --typeconfig full devices/filter"
           + " devices/global_filter devices/scan_lvs devices/use_devicesfile activation/monitoring"
           + " activation/thin_pool_autoextend_threshold"
           + " activation/snapshot_autoextend_threshold global/event_activation";
 
+  private static final Probe SETTINGS = new Probe(LvmFacts.SETTINGS_PROBE, SETTINGS_SCRIPT);
+
   private LvmProbes() {}
 
   /** The probes that do not depend on the cluster file; {@code config} continues their settings. */
   static List<Probe> reports(String config) {
-    return List.of(
-        new Probe(LvmFacts.PVS_PROBE, REPORT.formatted("pvs", config, PV_COLUMNS))
-            .scanningDevices(),
-        new Probe(LvmFacts.VGS_PROBE, REPORT.formatted("vgs", config, VG_COLUMNS))
-            .scanningDevices(),
-        new Probe(LvmFacts.LVS_PROBE, REPORT.formatted("lvs", config, LV_COLUMNS))
-            .scanningDevices(),
-        new Probe(LvmFacts.SETTINGS_PROBE, SETTINGS_SCRIPT));
+    return Stream.concat(ReportProbes.separate(config).stream(), Stream.of(SETTINGS)).toList();
   }
 
   static List<Probe> of(Cluster cluster, NodeName node) {
@@ -71,7 +44,13 @@ final class LvmProbes {
     if (groups.isEmpty()) {
       return List.of();
     }
-    List<Probe> probes = new ArrayList<>(reports(""));
+    List<LayerName> replicated =
+        groups.stream()
+            .filter(group -> new VgLayers(group, cluster).isReplicated())
+            .map(VolumeGroup::name)
+            .toList();
+    List<Probe> probes = new ArrayList<>(ReportProbes.shared(replicated));
+    probes.add(SETTINGS);
     probes.add(node(units(groups, cluster), segments(groups, cluster)));
     probes.add(Probe.file(LvmPaths.LOCAL));
     GuestDisks.files(node, cluster).forEach(file -> probes.add(file.probe()));

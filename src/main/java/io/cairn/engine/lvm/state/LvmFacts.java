@@ -226,7 +226,7 @@ public record LvmFacts(
     }
   }
 
-  /** The devices that LVM reports as scanned. */
+  /** The devices that LVM reports as scanned; only the PVs if it lists every replicated group. */
   Set<String> visible() {
     return node.reply(PVS_PROBE)
         .flatMap(reply -> LvmReport.devices(reply).found())
