@@ -41,7 +41,7 @@ public record FailOver(
         return address.get();
       }
       Cluster cluster = session.cluster();
-      Context context = session.emergencySurvey(List.of(session.layer(layer)));
+      Context context = session.failoverSurvey(session.layer(layer));
       return switch (plan(session, context)) {
         case ManualFailover.Feasibility.AlreadyThere(var base, var there) -> {
           Plan update = WitnessUpdate.due(context).plan();
@@ -72,7 +72,7 @@ public record FailOver(
       if (address.isPresent()) {
         return address.get();
       }
-      Context context = session.emergencySurvey(List.of(session.layer(layer)));
+      Context context = session.failoverSurvey(session.layer(layer));
       return switch (plan(session, context)) {
         case ManualFailover.Feasibility.AlreadyThere(var base, var there) ->
             repeat(

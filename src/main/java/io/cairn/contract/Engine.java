@@ -7,6 +7,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Cairn's knowledge of one subsystem (DRBD, LVM, Pacemaker, ...): its probes, plan, findings and
@@ -20,6 +21,15 @@ public interface Engine {
 
   /** The probes for that node; the survey joins those of all engines into one script. */
   List<Probe> probes(Cluster cluster, NodeName node);
+
+  /**
+   * This engine in the short survey of {@code cairn failover}; empty if it has neither a step of a
+   * takeover nor a finding against one. Its rules are then omitted with its probes, so that none of
+   * them takes a skipped fact for an absent one.
+   */
+  default Optional<Engine> forFailover() {
+    return Optional.of(this);
+  }
 
   /** The steps from the observed to the declared state; empty where nothing differs. */
   List<Step> plan(Context context);

@@ -11,6 +11,11 @@ public record Engines(List<Engine> all) {
     all = List.copyOf(all);
   }
 
+  /** The engines of a short survey; see {@link Engine#forFailover}. */
+  public Engines forFailover() {
+    return new Engines(all.stream().flatMap(engine -> engine.forFailover().stream()).toList());
+  }
+
   /** The engine that owns the layer. */
   public LayerEngine of(Layer layer) {
     for (Engine engine : all) {

@@ -107,18 +107,27 @@ public final class ClusterConnection {
 
   /** A survey that does not wait for booting nodes: for display only, not for planning. */
   public Context glance() {
-    return survey(Set.of(), Deadlines.SHORT, surveyor -> surveyor.survey(cluster, hosts.values()));
+    return survey(
+        engines, Set.of(), Deadlines.SHORT, surveyor -> surveyor.survey(cluster, hosts.values()));
   }
 
   /** A fresh survey that gives up early on blocked probes: for status and emergency commands. */
   public Context quickSurvey() {
-    return survey(Set.of(), Deadlines.SHORT, this::booted);
+    return survey(engines, Set.of(), Deadlines.SHORT, this::booted);
+  }
+
+  /** Like {@link #quickSurvey}, with only the engines and probes that a failover needs. */
+  public Context shortSurvey() {
+    return survey(engines.forFailover(), Set.of(), Deadlines.SHORT, this::booted);
   }
 
   /** Like {@link #quickSurvey}, with previews: for display only. */
   public Context previewedSurvey() {
     return survey(
-        Set.of(), Deadlines.SHORT, surveyor -> booted(surveyor.previewing(watcher::previews)));
+        engines,
+        Set.of(),
+        Deadlines.SHORT,
+        surveyor -> booted(surveyor.previewing(watcher::previews)));
   }
 
   /** A fresh survey, as a context in which nothing may be destroyed. */
@@ -128,7 +137,7 @@ public final class ClusterConnection {
 
   /** A fresh survey, as a context in which the named layers may be destroyed. */
   public Context survey(Set<LayerName> mayDestroy) {
-    return survey(mayDestroy, Deadlines.LONG, this::booted);
+    return survey(engines, mayDestroy, Deadlines.LONG, this::booted);
   }
 
   private Observed booted(Surveyor surveyor) {
@@ -172,12 +181,15 @@ public final class ClusterConnection {
   }
 
   private Context survey(
-      Set<LayerName> mayDestroy, Deadlines deadlines, Function<Surveyor, Observed> look) {
+      Engines asked,
+      Set<LayerName> mayDestroy,
+      Deadlines deadlines,
+      Function<Surveyor, Observed> look) {
     // the only use of the wall clock: to compare the nodes' clocks with ours
-    Surveyor surveyor = new Surveyor(engines, Clock.systemUTC(), deadlines);
+    Surveyor surveyor = new Surveyor(asked, Clock.systemUTC(), deadlines);
     watcher.asks(hosts.keySet().stream().map(NodeName::text).collect(Collectors.joining(", ")));
     try {
-      Context seen = new Context(cluster, look.apply(surveyor), engines, mayDestroy);
+      Context seen = new Context(cluster, look.apply(surveyor), asked, mayDestroy);
       latest = Optional.of(seen);
       return seen;
     } finally {

@@ -24,7 +24,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Takeovers that are refused before anybody is asked, from what a real node answered. */
-class FailoverTest {
+public class FailoverTest {
   @Test
   void refusesACopyOfWhichTheResyncWasCutOff() throws IOException {
     Context context =
@@ -103,7 +103,8 @@ class FailoverTest {
     }
   }
 
-  private static final class Nobody implements ClusterConnection.Watcher {
+  /** The listener of a connection on which nothing runs. */
+  public static final class Nobody implements ClusterConnection.Watcher {
     @Override
     public Journal journal() {
       throw new AssertionError("nothing runs");

@@ -91,6 +91,22 @@ final class SharedQueriesTest {
   }
 
   @Test
+  void aShortSurveyAsksNeitherSmartNorAptAndChangesNoOtherReply() throws IOException {
+    Cluster cluster = parse(Files.readString(EXAMPLE));
+    NodeName node = new NodeName("db1");
+
+    Result full = survey(1, Replay.probes(cluster, node, AllEngines.build()), "");
+    Result brief = survey(1, Replay.probes(cluster, node, AllEngines.build().forFailover()), "");
+
+    assertThat(full.calls()).contains("smartctl", "apt-cache");
+    assertThat(brief.calls()).doesNotContain("smartctl", "apt-cache");
+    Map<String, String> expected = new TreeMap<>(full.replies());
+    expected.computeIfPresent(
+        "node:candidates", (_, reply) -> reply.replaceFirst("policy .*", "apt not asked"));
+    assertThat(expected).containsAllEntriesOf(brief.replies());
+  }
+
+  @Test
   void aStandbyAsksOnceForAllItsResources() throws IOException {
     Result result = survey(20, probes(20), STANDBY);
 

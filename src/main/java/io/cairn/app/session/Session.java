@@ -88,7 +88,15 @@ public final class Session implements AutoCloseable {
 
   /** A fresh survey for an emergency command: only these layers' DRBD resources must be known. */
   public Context emergencySurvey(Collection<? extends Layer> layers) {
-    Context context = connection.quickSurvey();
+    return withKnownResources(connection.quickSurvey(), layers);
+  }
+
+  /** Like {@link #emergencySurvey}, without the probes that a failover does not need. */
+  public Context failoverSurvey(Layer layer) {
+    return withKnownResources(connection.shortSurvey(), List.of(layer));
+  }
+
+  private Context withKnownResources(Context context, Collection<? extends Layer> layers) {
     refuse(
         layers.stream()
             .flatMap(layer -> cluster().mobility(layer).resource().stream())

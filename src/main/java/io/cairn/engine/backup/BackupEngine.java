@@ -49,6 +49,11 @@ public final class BackupEngine implements Engine, Measured {
   }
 
   @Override
+  public Optional<Engine> forFailover() {
+    return Optional.empty();
+  }
+
+  @Override
   public List<Step> plan(Context context) {
     return context
         .cluster()

@@ -41,6 +41,11 @@ public final class FirewallEngine implements Engine {
   }
 
   @Override
+  public Optional<Engine> forFailover() {
+    return Optional.empty();
+  }
+
+  @Override
   public List<Step> plan(Context context) {
     return isReadable(context.cluster())
         ? context.onEachNode(

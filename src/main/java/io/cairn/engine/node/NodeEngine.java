@@ -29,10 +29,16 @@ import java.util.stream.Stream;
  */
 public final class NodeEngine implements Alerting, FailbackCheck.Source {
   private final NodeNeeds needs;
+  private final NodeProbes.Scope scope;
 
   /** Takes the engines whose layers need packages or kernel modules. */
   NodeEngine(List<Engine> others) {
-    this.needs = new NodeNeeds(others);
+    this(new NodeNeeds(others), NodeProbes.Scope.FULL);
+  }
+
+  private NodeEngine(NodeNeeds needs, NodeProbes.Scope scope) {
+    this.needs = needs;
+    this.scope = scope;
   }
 
   /** This engine, followed by the engines whose requirements it installs. */
@@ -47,7 +53,12 @@ public final class NodeEngine implements Alerting, FailbackCheck.Source {
 
   @Override
   public List<Probe> probes(Cluster cluster, NodeName node) {
-    return NodeProbes.of(cluster, node, needs);
+    return NodeProbes.of(cluster, node, needs, scope);
+  }
+
+  @Override
+  public Optional<Engine> forFailover() {
+    return Optional.of(new NodeEngine(needs, NodeProbes.Scope.SHORT));
   }
 
   @Override

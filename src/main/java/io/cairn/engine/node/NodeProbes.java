@@ -31,9 +31,22 @@ final class NodeProbes {
   static final String SERVICES = "node:services";
   static final String HOSTS = "/etc/hosts";
 
+  private static final String APT_NOT_ASKED = "apt not asked";
+  private static final String APT_POLICY =
+      """
+      find /var/lib/apt/lists -maxdepth 1 -name '*_Packages*' 2> /dev/null | grep -q . || { echo 'no lists'; exit 0; }
+      apt-cache policy $missing""";
+
+  /** How much a survey asks. */
+  enum Scope {
+    FULL,
+    /** Without SMART and apt, which can take seconds. */
+    SHORT
+  }
+
   private NodeProbes() {}
 
-  static List<Probe> of(Cluster cluster, NodeName node, NodeNeeds needs) {
+  static List<Probe> of(Cluster cluster, NodeName node, NodeNeeds needs, Scope scope) {
     List<Probe> probes = new ArrayList<>();
     probes.add(new Probe(MODULES, modules(needs.modules(cluster, node))));
     Function<Distribution, SequencedSet<String>> packages =
@@ -51,8 +64,9 @@ final class NodeProbes {
                 TimerMarker.SCRIPT,
                 ExportMarker.SCRIPT,
                 OmittedLayerHealth.probe(node, cluster, new Engines(needs.engines())),
-                Smart.SCRIPT,
-                candidates(packages))));
+                scope == Scope.FULL ? Smart.SCRIPT : "",
+                missingPackages(packages),
+                scope == Scope.FULL ? APT_POLICY : "echo " + APT_NOT_ASKED)));
     probes.add(new Probe(TIME, TIME_SCRIPT, TimeFacts.UNITS));
     boolean hasLxc =
         Distribution.ALL.stream().map(packages).anyMatch(names -> names.contains("lxc"));
@@ -111,7 +125,7 @@ final class NodeProbes {
   }
 
   // apt is queried only for missing packages: it takes a second to read its lists
-  private static String candidates(Function<Distribution, SequencedSet<String>> packages) {
+  private static String missingPackages(Function<Distribution, SequencedSet<String>> packages) {
     // an unsupported system counts as the first distribution, as in Distribution.orDebian
     String cases =
         Distribution.ALL.reversed().stream()
@@ -135,9 +149,7 @@ final class NodeProbes {
           case $installed in *" $package=installed "*) ;; *) missing="$missing $package" ;; esac
         done
         [ -n "$missing" ] || exit 0
-        stat -c 'initrd %%s' /boot/initrd.img-* 2> /dev/null
-        find /var/lib/apt/lists -maxdepth 1 -name '*_Packages*' 2> /dev/null | grep -q . || { echo 'no lists'; exit 0; }
-        apt-cache policy $missing"""
+        stat -c 'initrd %%s' /boot/initrd.img-* 2> /dev/null"""
         .formatted(
             cases,
             SharedQuery.PACKAGES.forEachLineOr(
@@ -160,6 +172,11 @@ final class NodeProbes {
       chronyc -n -c -m tracking sources 2> /dev/null
       exit 0"""
           .formatted(String.join(" ", TimeFacts.UNITS));
+
+  /** Whether the output of {@link #CANDIDATES} leaves open which packages apt could install. */
+  static boolean lacksPolicy(String candidates) {
+    return hasNoLists(candidates) || candidates.lines().anyMatch(APT_NOT_ASKED::equals);
+  }
 
   /** Whether the output of {@link #CANDIDATES} says that apt has no package lists. */
   static boolean hasNoLists(String candidates) {

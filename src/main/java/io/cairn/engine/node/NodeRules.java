@@ -127,7 +127,7 @@ final class NodeRules {
   private static List<Finding> notInstallable(
       NodeName node, NodeFacts facts, SequencedSet<String> missing) {
     Optional<String> candidates = facts.reply(NodeProbes.CANDIDATES).map(Reply::out);
-    if (missing.isEmpty() || candidates.map(NodeProbes::hasNoLists).orElse(true)) {
+    if (missing.isEmpty() || candidates.map(NodeProbes::lacksPolicy).orElse(true)) {
       return List.of();
     }
     String policy = candidates.orElseThrow();

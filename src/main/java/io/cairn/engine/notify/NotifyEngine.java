@@ -11,6 +11,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The engine for alerts; it owns no layer. Findings: {@code NOTIFY-xx}. */
@@ -29,6 +30,11 @@ public final class NotifyEngine implements Engine {
             Probe.file(Watcher.SCRIPT),
             Probe.file(Units.path(Watcher.UNIT)))
         : List.of();
+  }
+
+  @Override
+  public Optional<Engine> forFailover() {
+    return Optional.empty();
   }
 
   @Override

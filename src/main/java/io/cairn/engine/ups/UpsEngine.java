@@ -35,6 +35,11 @@ public final class UpsEngine implements Engine {
   }
 
   @Override
+  public Optional<Engine> forFailover() {
+    return Optional.empty();
+  }
+
+  @Override
   public List<Step> plan(Context context) {
     return context.onEachNode(
         node ->

@@ -13,6 +13,7 @@ import io.cairn.graph.PortPurpose;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.InterfaceName;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The engine for WireGuard networks; it owns no layer. Findings: {@code WG-xx}. */
@@ -27,6 +28,11 @@ public final class WireGuardEngine implements Engine {
     return TunnelConfig.on(node, cluster).stream()
         .flatMap(config -> TunnelFacts.probes(config).stream())
         .toList();
+  }
+
+  @Override
+  public Optional<Engine> forFailover() {
+    return Optional.empty();
   }
 
   @Override

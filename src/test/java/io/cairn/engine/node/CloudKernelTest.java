@@ -95,7 +95,10 @@ class CloudKernelTest {
     Stack stack =
         Stack.of("data: { type: xfs, over: /dev/disk/by-id/virtio-a, nodes: [n1], mount: /srv/a }");
     NodeNeeds needs = new NodeNeeds(List.of(new FileSystemEngine()));
-    String probe = NodeProbes.of(stack.context().cluster(), NODE, needs).getFirst().script();
+    String probe =
+        NodeProbes.of(stack.context().cluster(), NODE, needs, NodeProbes.Scope.FULL)
+            .getFirst()
+            .script();
     stack.node("n1").kernel(run("uname -r").strip()).reply(NodeProbes.MODULES, run(probe));
     return new CloudKernel(NODE, stack.context().facts(NODE).orElseThrow());
   }
