@@ -13,9 +13,8 @@ import java.util.stream.Collectors;
 final class ReportProbes {
   // LVM need not warn about the shell's open descriptors. The node's report settings (lvm.conf(5),
   // "report") are reset to their defaults. With --all, pvs includes the devices without a PV, and
-  // so
-  // shows what passes the filter. By default, 2.03.31 moves its warnings from standard error into a
-  // JSON report (tools/reporter.c, report_format_init).
+  // so shows what passes the filter. By default, 2.03.31 moves its warnings from standard error
+  // into a JSON report (tools/reporter.c, report_format_init).
   private static final String REPORT =
       "LVM_SUPPRESS_FD_WARNINGS=1 %s --config 'report { binary_values_as_numeric=0"
           + " mark_hidden_devices=1 list_item_separator=\",\" } log { report_command_log=0 }%s'"
