@@ -19,6 +19,12 @@ import java.util.zip.GZIPInputStream;
  *     space (hw/i386/multiboot.c)
  */
 record XenBoot(BootDisk disk, Path links) {
+  /**
+   * Like the kernel's mitigations=off (xen-command-line, "spec-ctrl"). With page table isolation,
+   * every entry into Xen empties the emulator's TLB twice.
+   */
+  private static final String OPTIONS = "spec-ctrl=no";
+
   /** Adapts the boot arguments to Xen, if the node's /boot has it. */
   List<String> over(List<String> arguments, String kernel) throws IOException {
     Optional<String> packed =
@@ -38,7 +44,7 @@ record XenBoot(BootDisk disk, Path links) {
     }
 
     List<String> changed = new ArrayList<>(arguments);
-    String ofKernel = replace(changed, "-append", "");
+    String ofKernel = replace(changed, "-append", OPTIONS);
     replace(changed, "-kernel", image.toString());
     replace(
         changed,
