@@ -110,6 +110,15 @@ record ProtectedStack(
     return ResourceView.of(resource, context, MinorPortAllocation.in(context));
   }
 
+  /** Whether DRBD has dropped the source's disk, as it does after an I/O error. */
+  boolean isDetached(Context context) {
+    return view(context)
+        .on(source)
+        .flatMap(ResourceView.OnNode::minor)
+        .filter(minor -> minor.disk().local().isDetached())
+        .isPresent();
+  }
+
   /** Whether the file declares {@link #PLAIN}: all that the switch and its reversal handle. */
   boolean isPlain() {
     return cluster.nodes().size() == 2

@@ -180,7 +180,9 @@ public final class ProtectionEngine implements HandOver {
                 "")
             .because(
                 "Only one server has the data, so nothing can fail over.",
-                "'cairn apply' goes on, and waits for the sync. 'cairn protect --undo' goes back.");
+                !isPending(context) && stack.isDetached(context)
+                    ? "Keep the detached disk. 'cairn protect --undo' mounts it without DRBD, and starts the services; then make a backup."
+                    : "'cairn apply' goes on, and waits for the sync. 'cairn protect --undo' goes back.");
     return List.of(
         new NodeState(
             stack.source(), "data", Health.DEGRADED, "not yet protected", List.of(finding)));

@@ -35,7 +35,7 @@ public record ProtectionUndo(Context context) {
     if (ProtectedStack.of(context.cluster()).isEmpty()) {
       return Optional.of("the file has no 'protect' that names a protected resource");
     }
-    if (!context.observed().unreachable().isEmpty() && !isPending()) {
+    if (!context.observed().unreachable().isEmpty() && !isPending() && !isOnlyCopy()) {
       return Optional.of("both nodes are needed: " + context.observed().unreachable());
     }
     ResourceView view = stack().view(context);
@@ -47,7 +47,7 @@ public record ProtectionUndo(Context context) {
       case NONE, UNTOUCHED -> Optional.of(stack().source() + " has no protection to undo");
       case BEGUN, SWITCHING, UNDOING -> Optional.empty();
       case SWITCHED, PROTECTED ->
-          hasLatestData(view)
+          hasLatestData(view) || isOnlyCopy()
               ? Optional.empty()
               : Optional.of(
                   "%1$s must be primary, up to date and connected; see 'cairn status', then: cairn move %2$s %1$s"
@@ -58,6 +58,20 @@ public record ProtectionUndo(Context context) {
   /** Then the peer has no data yet, or has been retired. */
   private boolean isPending() {
     return ProtectionStage.of(stack(), context).isPending();
+  }
+
+  /** Then the source may be diskless, secondary, down or alone: its disk has all there is. */
+  private boolean isOnlyCopy() {
+    ResourceView view = stack().view(context);
+    return ProtectionStage.of(stack(), context) == ProtectionStage.SWITCHED
+        && view.on(stack().source())
+            .filter(source -> new InitialCopy(source, view.on(stack().peer())).isUnfinished())
+            .isPresent();
+  }
+
+  /** A healthy source needs no such proof, and its sync may end while the steps run. */
+  private boolean reliesOnIncompletePeer() {
+    return isOnlyCopy() && !(isPeerReachable() && hasLatestData(stack().view(context)));
   }
 
   private boolean isPeerReachable() {
@@ -93,6 +107,11 @@ public record ProtectionUndo(Context context) {
         + ExternalMetadata.of(stack().resource(), stack().peer(), context.cluster())
             .map(it -> " Its metadata volume, " + it.device() + ", can be removed too.")
             .orElse("")
+        + (stack().isDetached(context)
+            ? " DRBD had detached "
+                + stack().disk()
+                + ", which has the only complete copy: back it up now."
+            : "")
         + (isPeerReachable()
             ? ""
             : " That server did not answer, and may still have the resource's configuration.");
@@ -118,7 +137,11 @@ public record ProtectionUndo(Context context) {
             .mark(PlanSymbol.CHANGE)
             .guard(stack().holdsRecordedData());
     if (!isPending()) {
-      step.guard(guards().isPrimary()).guard(guards().isUpToDateHere());
+      if (reliesOnIncompletePeer()) {
+        step.guard(guards().seesNoUpToDatePeer());
+      } else {
+        step.guard(guards().isPrimary()).guard(guards().isUpToDateHere());
+      }
       step.guard(
           Guard.that(
               "/etc/fstab still has the former line, after '" + stack().fstabPrefix() + "'",
@@ -128,8 +151,11 @@ public record ProtectionUndo(Context context) {
   }
 
   private Step.Builder retirePeer() {
-    return Step.node(Subject.OfNode.PROTECT, "retire", stack().peer())
-        .mark(PlanSymbol.DESTROY)
+    Step.Builder step = Step.node(Subject.OfNode.PROTECT, "retire", stack().peer());
+    if (reliesOnIncompletePeer()) {
+      step.guard(guards().isNotUpToDateHere());
+    }
+    return step.mark(PlanSymbol.DESTROY)
         .says("Remove " + stack().name() + " and its units", "the volume and the packages stay")
         .guard(guards().isNotPrimary())
         .runs(removal(stack().peer()))

@@ -2,6 +2,8 @@
 ## Inputs: disk format mount options record resource retired services
 refuse() { echo "$*" >&2; exit 1; }
 tag_of() { blkid --probe --usages filesystem --match-tag "$1" --output value -- "$disk"; }
+# mountpoint(1) needs stat(2), which fails on an XFS that has shut down after an I/O error.
+is_mounted() { findmnt --mountpoint "$mount" > /dev/null; }
 is_retired() { grep -q -F -e "$retired" /etc/fstab; }
 
 # replace FILE COMMAND...: gives the file that output, atomically and durably
@@ -41,7 +43,12 @@ all_units() {
   done | tr -s ' "\\' '\n\n\\' | grep . | sort -u
 }
 
-running_units() { for unit in $(all_units); do ! systemctl --quiet is-active -- "$unit" || echo "$unit"; done; }
+# After I/O errors, a service may be between two restarts.
+running_units() {
+  for unit in $(all_units); do
+    case $(systemctl is-active -- "$unit") in active | reloading | refreshing | activating) echo "$unit" ;; esac
+  done
+}
 
 require_mount() {
   for unit in $(all_units | grep '\.service$'); do
@@ -51,7 +58,7 @@ require_mount() {
 
 # Saves a stop that would be in vain.
 refuse_other_users() {
-  mountpoint --quiet -- "$mount" || return 0
+  is_mounted || return 0
   own=$(all_units | sed 's,^,/,')
   for pid in $(find /proc/[0-9]*/cwd /proc/[0-9]*/fd -maxdepth 1 \( -lname "$mount" -o -lname "$mount/*" \) 2> /dev/null | cut -d / -f 3 | sort -u); do
     { group=$(cat "/proc/$pid/cgroup") && name=$(cat "/proc/$pid/comm"); } 2> /dev/null || continue
@@ -77,7 +84,7 @@ is_closed() {
 stop_and_unmount() {
   running=$(running_units)
   [ -z "$running" ] || systemctl stop -- $running
-  ! mountpoint --quiet -- "$mount" || umount -- "$mount" || {
+  ! is_mounted || umount -- "$mount" || {
     fuser --verbose --mount "$mount" >&2 || true
     resume "$mount is in use"
   }
@@ -85,7 +92,7 @@ stop_and_unmount() {
 
 # shellcheck disable=SC2086 # a list of units
 resume() {
-  mountpoint --quiet -- "$mount" || is_retired || mount -- "$mount"
+  is_mounted || is_retired || mount -- "$mount"
   [ -z "$running" ] || systemctl start -- $running
   refuse "$1.${running:+ The services were started again.}"
 }

@@ -22,6 +22,8 @@ rm -f /etc/systemd/system/*.d/"protect-$resource.conf"
 udevadm trigger --settle --action=change "$(readlink -f "$disk")"
 systemctl daemon-reload
 systemctl start -- @mountUnit@
+# a service that failed with the disk may have reached its start limit
+all_units | xargs --no-run-if-empty systemctl reset-failed -- 2> /dev/null || true
 # shellcheck disable=SC2013 # unit names have no spaces
 for unit in $(cat "$record/running"); do
   # an upgrade may have removed an instance since

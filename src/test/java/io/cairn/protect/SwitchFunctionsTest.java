@@ -111,6 +111,17 @@ class SwitchFunctionsTest {
   }
 
   @Test
+  void unmountsAnXfsThatHasShutDown() {
+    String script =
+        """
+        services=
+        mount image data; xfs_io -x -c shutdown data
+        stop_and_unmount; grep -c -F "$mount" /proc/self/mounts || true""";
+
+    assertThat(run("xfs", script)).isEqualTo("0");
+  }
+
+  @Test
   void findsAMountOfADeviceThatIsNoVolume() {
     String script =
         """

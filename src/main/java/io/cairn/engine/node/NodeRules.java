@@ -62,7 +62,7 @@ final class NodeRules {
         .saw(Printable.line(disk), "a passed SMART health check")
         .because(
             "The disk may stop working at any time. Its layers need a complete array, an up-to-date peer or a backup.",
-            "Run 'cairn maintain %1$s', replace the disk, and correct its path in the cluster file. Then:\n  cairn apply; cairn maintain %1$s --done"
+            "If it has the only complete copy of any data, back that up first, and keep the disk. Run 'cairn maintain %1$s', replace the disk, and correct its path in the cluster file. Then:\n  cairn apply; cairn maintain %1$s --done"
                 .formatted(node));
   }
 

@@ -232,6 +232,20 @@ public record DrbdGuards(LayerName resource, MinorPortAllocation.Slot slot) {
         "! grep -q '^ *%d: .* ro:Primary/' /proc/drbd".formatted(slot.minor()));
   }
 
+  /** Also holds while the resource is down. */
+  public Guard isNotUpToDateHere() {
+    return Guard.that(
+        "the local replica is not up to date",
+        "! grep -q -s '^ *%d: .* ds:UpToDate/' /proc/drbd".formatted(slot.minor()));
+  }
+
+  /** Also holds while the resource is down. */
+  public Guard seesNoUpToDatePeer() {
+    return Guard.that(
+        "no up-to-date peer is connected",
+        "! grep -q -s '^ *%d: .*/UpToDate ' /proc/drbd".formatted(slot.minor()));
+  }
+
   public Guard isDown() {
     return Guard.that(
         "the resource is not configured",

@@ -51,6 +51,16 @@ public record GenerationIds(
     return flags.startsWith("1:1");
   }
 
+  /** Whether the replica was complete, even if outdated, when its metadata was last written. */
+  public boolean isConsistent() {
+    return flags.startsWith("1");
+  }
+
+  /** Whether the peer was last seen Inconsistent or Outdated (drbd_state.c, MDF_PEER_OUT_DATED). */
+  public boolean isPeerOutdated() {
+    return flags.matches("([01]:){5}1.*");
+  }
+
   /** Whether DRBD has begun a generation that the peer's replica lacks. */
   public boolean tracksChanges() {
     return !same(bitmap, 0);

@@ -1,0 +1,47 @@
+package io.cairn.protect;
+
+import io.cairn.contract.DiskState;
+import io.cairn.engine.drbd.plan.ResourceView;
+import io.cairn.engine.drbd.state.GenerationIds;
+import java.util.Optional;
+
+/**
+ * What the two replicas know of a first sync whose end Cairn has not seen.
+ *
+ * @param peer empty if it does not answer
+ */
+record InitialCopy(ResourceView.OnNode source, Optional<ResourceView.OnNode> peer) {
+  /** Whether one side proves that only the source's disk is complete, and neither contradicts. */
+  boolean isUnfinished() {
+    return !isIncomplete(source)
+        && !seesPeerAs(DiskState.UP_TO_DATE)
+        && peer.filter(InitialCopy::mayHaveData).isEmpty()
+        && (peer.filter(InitialCopy::isIncomplete).isPresent() || sourceKnows());
+  }
+
+  /** The peer's state Inconsistent outlasts the connection (drbd_state.c, sanitize_state). */
+  private boolean sourceKnows() {
+    return seesPeerAs(DiskState.INCONSISTENT)
+        || source.ids().filter(InitialCopy::showsPeerBehind).isPresent();
+  }
+
+  private static boolean showsPeerBehind(GenerationIds ids) {
+    return ids.hasNeverSynced() || (ids.tracksChanges() && ids.isPeerOutdated());
+  }
+
+  private boolean seesPeerAs(DiskState state) {
+    return source.minor().filter(minor -> minor.disk().peer() == state).isPresent();
+  }
+
+  private static boolean isIncomplete(ResourceView.OnNode on) {
+    return on.minor().filter(minor -> minor.disk().local() == DiskState.INCONSISTENT).isPresent()
+        || on.ids().filter(ids -> !ids.isConsistent()).isPresent();
+  }
+
+  private static boolean mayHaveData(ResourceView.OnNode on) {
+    return on.isPrimary()
+        || on.isUpToDate()
+        || on.known().mark().isPresent()
+        || on.ids().filter(GenerationIds::isConsistent).isPresent();
+  }
+}
