@@ -11,8 +11,10 @@ import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.service.DataPath;
 import io.cairn.engine.service.DataSurvey;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Manual;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
+import io.cairn.graph.storage.SystemDirectories;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -25,20 +27,6 @@ import java.util.stream.Stream;
 /** A file system in use on a single server, as inspect-mount.sh found it. */
 public record MountInspection(String mount, NodeFacts facts) {
   private static final String PROBE = "protect:mount";
-
-  /** A node needs these while it is the standby, and before DRBD starts. */
-  private static final List<String> SYSTEM =
-      List.of(
-          "/boot",
-          "/etc",
-          "/root",
-          "/tmp",
-          "/usr/local/lib",
-          "/var/cache",
-          "/var/lib/cairn",
-          "/var/log",
-          "/var/spool",
-          "/var/tmp");
 
   /** The options of fstab(5) and systemd.mount(5) that only say when to mount. */
   private static final Pattern BOOT_OPTION =
@@ -80,15 +68,15 @@ public record MountInspection(String mount, NodeFacts facts) {
   /** The reason why no file system at that path can be protected. */
   public static Optional<String> pathObstacle(String mount) {
     if (mount.equals("/")) {
-      return Optional.of("the root file system cannot be unmounted, and each server needs its own");
+      return Optional.of(
+          "the root file system cannot be unmounted, and each server needs its own; see "
+              + Manual.MIGRATE_DATA);
     }
     if (!mount.matches("(/\\w[\\w.-]*)+")) {
       return Optional.of("the mount point may have only letters, digits, '_', '.' and '-'");
     }
-    return SYSTEM.stream()
-        .filter(path -> (path + "/").startsWith(mount + "/"))
-        .findFirst()
-        .map(path -> "it holds " + path + ", and each server needs its own");
+    return SystemDirectories.hiddenBy(mount)
+        .map(path -> "each server needs its own " + path + "; see " + Manual.MIGRATE_DATA);
   }
 
   /** The reasons why the file system cannot be protected. */
@@ -183,15 +171,15 @@ public record MountInspection(String mount, NodeFacts facts) {
   public Optional<Lv> volume() {
     return LvmFacts.of(facts).volumes().found().stream()
         .flatMap(List::stream)
-        .filter(
-            volume ->
-                values("source")
-                    .contains(
-                        "/dev/mapper/"
-                            + volume.group().replace("-", "--")
-                            + "-"
-                            + volume.name().replace("-", "--")))
+        .filter(volume -> values("source").contains(mapperPath(volume)))
         .findFirst();
+  }
+
+  static String mapperPath(Lv volume) {
+    return "/dev/mapper/"
+        + volume.group().replace("-", "--")
+        + "-"
+        + volume.name().replace("-", "--");
   }
 
   public String format() {

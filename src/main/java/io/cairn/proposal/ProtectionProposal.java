@@ -177,6 +177,13 @@ public record ProtectionProposal(
     String other = secondGroup().orElseThrow();
     Stream.of(volume.group(), volume.name(), other).forEach(draft::claim);
     Size size = withMetadata(volume.size());
+    if (List.of(volume.group(), other).contains(volume.name())) {
+      // two layers cannot have one name, so the first server's volume is named by its path
+      second.volumes(other).forEach(each -> draft.claim(each.name()));
+      String replica = draft.name("r0-disk");
+      volume(draft, other, replica, size, "nodes: [" + second.name() + "]");
+      return perNode(YamlScalars.text(MountInspection.mapperPath(volume)), replica);
+    }
     if (other.equals(volume.group())) {
       volume(draft, other, volume.name(), size, "");
       return YamlScalars.text(volume.name());

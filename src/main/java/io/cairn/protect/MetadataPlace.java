@@ -28,15 +28,40 @@ sealed interface MetadataPlace {
     }
   }
 
+  /**
+   * Likewise, but the file names the volume by its path: a layer has its volume's name, which a
+   * group has taken.
+   *
+   * @param size with the metadata: that of the peer's volume
+   */
+  record AppendedByPath(Size size) implements MetadataPlace {}
+
   /** On another device. The file names both devices by their paths, so no engine changes them. */
   record Separate(ExternalMetadata metadata) implements MetadataPlace {}
 
-  /** Empty if the resource has neither shape. */
+  /** The size to which the volume is extended; empty with external metadata. */
+  default Optional<Size> extendedSize() {
+    return switch (this) {
+      case Appended it -> Optional.of(it.size());
+      case AppendedByPath(var size) -> Optional.of(size);
+      case Separate _ -> Optional.empty();
+    };
+  }
+
+  /** Empty if the resource has none of these shapes. */
   static Optional<MetadataPlace> of(Drbd resource, NodeName source, Cluster cluster) {
     if (resource.metadata().isPresent()) {
       return cluster.occupied(resource, source).stream().allMatch(Below.OnDisk.class::isInstance)
           ? ExternalMetadata.of(resource, source, cluster).map(Separate::new)
           : Optional.empty();
+    }
+    if (cluster.below(resource, source) instanceof Below.OnDisk(var path)
+        && path.text().startsWith("/dev/mapper/")) {
+      return cluster.lowerLayers(resource).stream()
+          .filter(LogicalVolume.class::isInstance)
+          .flatMap(lower -> ((LogicalVolume) lower).fixedSize().stream())
+          .findFirst()
+          .map(size -> new AppendedByPath(Extents.holding(size).size()));
     }
     return cluster.below(resource, source) instanceof Below.OnLayer(var lower)
             && cluster.layer(lower) instanceof LogicalVolume volume

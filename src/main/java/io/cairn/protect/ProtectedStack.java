@@ -68,7 +68,7 @@ record ProtectedStack(
         .orElseThrow();
   }
 
-  /** Empty with external metadata. */
+  /** Empty unless the source's volume is a layer. */
   Optional<MetadataPlace.Appended> appended() {
     return place instanceof MetadataPlace.Appended it ? Optional.of(it) : Optional.empty();
   }

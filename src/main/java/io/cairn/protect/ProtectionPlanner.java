@@ -23,6 +23,7 @@ import io.cairn.engine.drbd.state.Metadata;
 import io.cairn.engine.filesystem.DeclaredMount;
 import io.cairn.engine.lvm.plan.AdoptedVolume;
 import io.cairn.engine.service.InstalledService;
+import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.unit.Size;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -72,7 +73,7 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
                     step.also(
                         step.subject() instanceof Subject.OfLayer ? Set.of(RECORDED) : Set.of(),
                         Set.of(PREPARED))));
-    Optional<Step> extend = stack.appended().map(this::extend);
+    Optional<Step> extend = stack.place().extendedSize().map(this::extend);
     extend.ifPresent(steps::add);
     steps.add(
         switchOver()
@@ -123,14 +124,21 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
         .build();
   }
 
-  private Step extend(MetadataPlace.Appended place) {
+  private Step extend(Size size) {
+    Optional<LogicalVolume> layer = stack.appended().map(MetadataPlace.Appended::volume);
     Step growth =
-        new AdoptedVolume(place.volume(), stack.source(), context)
-            .extend(place.size(), ZERO_SUPERBLOCK);
+        layer
+            .map(it -> new AdoptedVolume(it, stack.source(), context).extend(size, ZERO_SUPERBLOCK))
+            .orElseGet(
+                () ->
+                    step("grow").runs(AdoptedVolume.extendUntagged(size, ZERO_SUPERBLOCK)).build());
     return step("extend")
         .says(
-            "Extend %s to %s, and give it the cluster's tag"
-                .formatted(stack.disk(), place.size().exactText()),
+            "Extend %s to %s%s"
+                .formatted(
+                    stack.disk(),
+                    size.exactText(),
+                    layer.isPresent() ? ", and give it the cluster's tag" : ""),
             "DRBD's metadata goes behind the file system")
         .guard(isNotSwitched())
         .guard(stack.holdsRecordedData())
@@ -139,7 +147,8 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
         .runs(growth.commands())
         .check(hasFullSize())
         .needs(RECORDED, PREPARED)
-        .provides(Condition.grown(place.volume().name(), stack.source()))
+        .provides(
+            Condition.grown(layer.map(LogicalVolume::name).orElse(stack.name()), stack.source()))
         .build();
   }
 
@@ -153,14 +162,15 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
 
   private Size fullSize() {
     return stack
-        .appended()
-        .map(MetadataPlace.Appended::size)
+        .place()
+        .extendedSize()
         .orElseGet(() -> facts().blocks().at(stack.disk()).orElseThrow().size());
   }
 
   private Step createMetadata(InPlaceReplica replica) {
     return switch (stack.place()) {
-      case MetadataPlace.Appended _ -> replica.appendMetadata(ZERO_SUPERBLOCK);
+      case MetadataPlace.Appended _, MetadataPlace.AppendedByPath _ ->
+          replica.appendMetadata(ZERO_SUPERBLOCK);
       case MetadataPlace.Separate(var metadata) -> replica.createMetadata(metadata);
     };
   }

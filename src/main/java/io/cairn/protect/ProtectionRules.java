@@ -1,6 +1,7 @@
 package io.cairn.protect;
 
 import io.cairn.contract.Context;
+import io.cairn.contract.fact.BlockDevices;
 import io.cairn.contract.fact.NodeFacts;
 import io.cairn.contract.step.Condition;
 import io.cairn.contract.step.LayerCondition;
@@ -30,7 +31,11 @@ record ProtectionRules(ProtectedStack stack, Context context) {
     NodeFacts facts = context.facts(stack.source()).orElseThrow();
     List<String> causes = new ArrayList<>(ofFile());
     causes.addAll(
-        stack.appended().map(place -> ofSize(place, facts, stage)).orElseGet(this::ofPeerSize));
+        stack
+            .place()
+            .extendedSize()
+            .map(size -> ofSize(size, facts, stage))
+            .orElseGet(this::ofPeerSize));
     if (stage != ProtectionStage.SWITCHING) {
       causes.addAll(ofMount(new MountInspection(stack.mount(), facts)));
     }
@@ -74,9 +79,11 @@ record ProtectionRules(ProtectedStack stack, Context context) {
         : List.of(stack.peer() + " needs a backing device of at least " + data.get().exactText());
   }
 
-  private List<String> ofSize(
-      MetadataPlace.Appended place, NodeFacts facts, ProtectionStage stage) {
-    Optional<Size> now = place.in(facts).map(Lv::size);
+  private List<String> ofSize(Size declared, NodeFacts facts, ProtectionStage stage) {
+    Optional<Size> now =
+        stack.place() instanceof MetadataPlace.Appended place
+            ? place.in(facts).map(Lv::size)
+            : facts.blocks().at(stack.disk()).map(BlockDevices.Device::size);
     Optional<Size> former =
         stage == ProtectionStage.UNTOUCHED
             ? now
@@ -91,16 +98,22 @@ record ProtectionRules(ProtectedStack stack, Context context) {
     }
     long needed =
         Math.max(now.get().bytes(), ProtectionProposal.withMetadata(former.get()).bytes());
-    return place.size().bytes() >= needed
+    return declared.bytes() >= needed
         ? List.of()
         : List.of(
             "%s needs 'size: %dM' for its data and DRBD's metadata"
-                .formatted(place.volume().name(), needed >> 20));
+                .formatted(
+                    stack.cluster().lowerLayers(stack.resource()).getFirst().name(), needed >> 20));
   }
 
   private List<String> ofMount(MountInspection seen) {
     List<String> causes = new ArrayList<>(seen.obstacles());
     stack.appended().flatMap(_ -> seen.extensionObstacle()).ifPresent(causes::add);
+    // LVM is not surveyed on a node without its layers; lvextend fails before the services stop
+    if (stack.place() instanceof MetadataPlace.AppendedByPath
+        && seen.device().filter(it -> !it.type().equals("lvm")).isPresent()) {
+      causes.add(stack.disk() + " is not a logical volume");
+    }
     if (context
         .facts(stack.source())
         .flatMap(facts -> facts.mounts().at(stack.mount()))

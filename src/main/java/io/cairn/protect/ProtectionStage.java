@@ -69,7 +69,7 @@ enum ProtectionStage {
           switch (stack.place()) {
             case MetadataPlace.Appended it ->
                 it.in(facts).filter(volume -> !volume.tags().contains(stack.tag())).isPresent();
-            case MetadataPlace.Separate _ ->
+            case MetadataPlace.AppendedByPath _, MetadataPlace.Separate _ ->
                 facts
                     .blocks()
                     .at(stack.disk())

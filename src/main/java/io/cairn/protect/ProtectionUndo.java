@@ -180,7 +180,7 @@ public record ProtectionUndo(Context context) {
                 ProtectedStack.script("switch-back.sh")
                     .withShell(
                         "wipeInternalMetadata",
-                        stack.appended().isPresent()
+                        stack.place().extendedSize().isPresent()
                             ? "wipefs --quiet --all --types drbd -- \"$disk\""
                             : ":")
                     .withShell("removeResource", ProtectedStack.shell(removal(stack.source())))

@@ -6,6 +6,7 @@ import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.diagnostic.ProblemCode;
+import io.cairn.graph.storage.SystemDirectories;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,45 +20,6 @@ import java.util.TreeSet;
 
 /** The checks of mount points: no system directories, duplicates or nesting. */
 final class MountChecks {
-  /** A mount on or below these directories would hide system files (hier(7)). */
-  private static final List<String> SYSTEM =
-      List.of(
-          "/bin",
-          "/boot",
-          "/dev",
-          "/etc",
-          "/lib",
-          "/lib32",
-          "/lib64",
-          "/libx32",
-          "/proc",
-          "/root",
-          "/run",
-          "/sbin",
-          "/sys",
-          "/tmp",
-          "/usr",
-          "/var/lib/cairn",
-          "/var/lib/dpkg",
-          "/var/lib/lxc",
-          "/var/lib/systemd",
-          "/var/run");
-
-  /** A mount on these directories would hide system files; their subdirectories are allowed. */
-  private static final List<String> SYSTEM_ITSELF =
-      List.of(
-          "/home",
-          "/media",
-          "/mnt",
-          "/opt",
-          "/srv",
-          "/var",
-          "/var/cache",
-          "/var/lib",
-          "/var/log",
-          "/var/spool",
-          "/var/tmp");
-
   /** Cairn writes the mount unit; these options would change who mounts, or what is mounted. */
   private static final List<String> MANAGED =
       List.of(
@@ -97,11 +59,7 @@ final class MountChecks {
   private void mount(
       Mount mount, List<Mount> earlier, Map<String, NavigableMap<String, List<Integer>>> byNode) {
     String path = mount.path().text();
-    Optional<String> system =
-        SYSTEM.stream()
-            .filter(dir -> path.equals(dir) || path.startsWith(dir + "/"))
-            .findFirst()
-            .or(() -> SYSTEM_ITSELF.stream().filter(path::equals).findFirst());
+    Optional<String> system = SystemDirectories.hiddenBy(path);
     if (system.isPresent()) {
       problems.add(
           problems

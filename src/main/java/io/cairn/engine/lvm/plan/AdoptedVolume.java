@@ -21,20 +21,27 @@ public record AdoptedVolume(LogicalVolume volume, NodeName node, Context context
     return Step.layer(volume.name(), "adopt", node)
         .says("Tag " + volume.name() + ", and extend it", "the file declares " + volume.size())
         .guard(VgPlanner.guards(VgLayers.of(volume, context.cluster()), context).isOurs())
-        .runs(
-            Command.script(
-                """
-            export LVM_SUPPRESS_FD_WARNINGS=1
-            lvchange --addtag %1$s -- "$disk"
-            # an interrupted lvextend may have changed only the metadata
-            lvchange --refresh -- "$disk"
-            if [ "$(blockdev --getsize64 "$disk")" -lt %2$d ]; then
-              lvextend --size %2$db -- "$disk"
-              [ "$(blockdev --getsize64 "$disk")" = %2$d ]
-              %3$s
-            fi"""
-                    .formatted(quotedTag(), size.bytes(), onceExtended.toShell())))
+        .runs(extension("lvchange --addtag " + quotedTag() + " -- \"$disk\"\n", size, onceExtended))
         .build();
+  }
+
+  /** Extends a volume that stays the administrator's; see {@link #extend}. */
+  public static Command extendUntagged(Size size, Command onceExtended) {
+    return extension("", size, onceExtended);
+  }
+
+  private static Command extension(String tagging, Size size, Command onceExtended) {
+    return Command.script(
+        """
+        export LVM_SUPPRESS_FD_WARNINGS=1
+        %1$s# an interrupted lvextend may have changed only the metadata
+        lvchange --refresh -- "$disk"
+        if [ "$(blockdev --getsize64 "$disk")" -lt %2$d ]; then
+          lvextend --size %2$db -- "$disk"
+          [ "$(blockdev --getsize64 "$disk")" = %2$d ]
+          %3$s
+        fi"""
+            .formatted(tagging, size.bytes(), onceExtended.toShell()));
   }
 
   /** Removes the tag, in a script that has the volume's device in {@code $disk}. */
