@@ -10,12 +10,14 @@ import io.cairn.contract.AdminStates;
 import io.cairn.contract.Context;
 import io.cairn.contract.Engine;
 import io.cairn.contract.Engines;
+import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.plan.Plan;
 import io.cairn.proposal.MountInspection;
 import io.cairn.proposal.ProtectionProposal;
 import io.cairn.proposal.ServerGroup;
 import io.cairn.proposal.foreign.ForeignServer;
+import io.cairn.protect.LeftBehind;
 import io.cairn.protect.ProtectionUndo;
 import io.cairn.shell.Printable;
 import java.util.ArrayList;
@@ -30,9 +32,14 @@ public record ProtectServer(Invocation invocation) {
    * @param data {@code HOST:/MOUNT}
    * @param name the cluster's name; in the lab, that of the lab
    * @param metadata the first server's device for external metadata
+   * @param services units that use the data, beside those that Cairn finds
    */
   public void describe(
-      String data, String second, Optional<String> name, Optional<String> metadata) {
+      String data,
+      String second,
+      Optional<String> name,
+      Optional<String> metadata,
+      List<String> services) {
     int colon = data.indexOf(":/");
     if (colon < 0) {
       throw new UserException(
@@ -40,9 +47,10 @@ public record ProtectServer(Invocation invocation) {
     }
     String mount = data.substring(colon + 1).replaceFirst("(?<=.)/+$", "");
     refuse(mount, MountInspection.pathObstacle(mount).stream().toList());
+    List<String> units = services.stream().map(ProtectServer::unit).toList();
     invocation.source().requireNew();
     List<Engine> engines = new ArrayList<>(AllEngines.build().all());
-    engines.addAll(List.of(new ServerGroup.Probes(), new MountInspection.Probes(mount)));
+    engines.addAll(List.of(new ServerGroup.Probes(), new MountInspection.Probes(mount, units)));
     List<ForeignServer> servers =
         new NamedServers(
                 invocation.with(new Engines(engines)),
@@ -52,7 +60,21 @@ public record ProtectServer(Invocation invocation) {
     ProtectionProposal proposal =
         new ProtectionProposal(servers.getFirst(), mount, servers.getLast(), metadata);
     refuse(mount, proposal.obstacles());
-    invocation.source().createChecked(proposal.text(name.orElseGet(proposal::clusterName)));
+    Cluster cluster =
+        invocation
+            .source()
+            .createChecked(proposal.text(name.orElseGet(proposal::clusterName)))
+            .cluster();
+    invocation.reporter().findings(LeftBehind.findings(cluster, servers.getFirst().facts()));
+  }
+
+  private static String unit(String name) {
+    if (!name.matches("\\w[\\w@.:-]*") || name.matches(".*\\.(socket|timer|target|mount|path)")) {
+      throw new UserException(
+          Printable.text(
+              "--service takes one systemd service, as in nginx.service, not '" + name + "'."));
+    }
+    return name.endsWith(".service") ? name : name + ".service";
   }
 
   private static void refuse(String mount, List<String> obstacles) {

@@ -393,6 +393,11 @@ public enum Code implements MessageCode {
   PROTECT_NOT_YET("PROTECT-03", POSSIBLE, "Data is not yet protected"),
   PROTECT_UNFINISHED("PROTECT-04", UNCERTAIN, "Protection is not finished"),
   PROTECT_FSTAB("PROTECT-05", POSSIBLE, "A protected file system is in fstab"),
+  PROTECT_OLD_JOB("PROTECT-06", POSSIBLE, "Scheduled job would run without the data"),
+  PROTECT_IDLE_SERVICE("PROTECT-07", POSSIBLE, "Service uses the data, and has no layer"),
+  PROTECT_LINK("PROTECT-08", POSSIBLE, "Link to the data is not copied"),
+  PROTECT_MENTION("PROTECT-09", POSSIBLE, "Other configuration names the mount point"),
+  PROTECT_OWN_ADDRESS("PROTECT-10", POSSIBLE, "Configuration has the first server's address"),
 
   RAID_UNREADABLE("RAID-01", POSSIBLE, "Arrays could not be read"),
   RAID_OTHER_MEMBERS("RAID-02", POSSIBLE, "An array of that name has other members"),

@@ -36,7 +36,11 @@ public record MountInspection(String mount, NodeFacts facts) {
   public record User(String unit, String unitPackage) {}
 
   /** The engine whose probes a proposal reads. */
-  public record Probes(String mount) implements Engine {
+  public record Probes(String mount, List<String> services) implements Engine {
+    public Probes {
+      services = List.copyOf(services);
+    }
+
     @Override
     public String name() {
       return "inspection";
@@ -44,7 +48,15 @@ public record MountInspection(String mount, NodeFacts facts) {
 
     @Override
     public List<Probe> probes(Cluster cluster, NodeName node) {
-      return List.of(probe(mount, "false"));
+      return List.of(probe());
+    }
+
+    /** Unlike the probe of a declared cluster, it also prints the jobs' commands. */
+    public Probe probe() {
+      return new Probe(
+          PROBE,
+          jobs(mount)
+              + inspection("with_commands=1 named=" + Shell.quote(String.join(" ", services))));
     }
 
     @Override
@@ -53,16 +65,48 @@ public record MountInspection(String mount, NodeFacts facts) {
     }
   }
 
-  /** The probe; it looks at nothing if that shell condition holds. */
-  public static Probe probe(String mount, String unless) {
+  /**
+   * The probe for a declared cluster. Once the file system is switched, it looks only for jobs, and
+   * not while DRBD has suspended I/O: a link could lead it there.
+   *
+   * @param isSwitched a shell condition
+   * @param links the file with the output of {@link #linkSearch} from before the switch
+   */
+  public static Probe probe(String mount, String isSwitched, String links) {
     return new Probe(
         PROBE,
-        "if %s; then exit 0; fi\nmount=%s\n%s%s"
-            .formatted(
-                unless,
-                Shell.quote(mount),
-                DataSurvey.functions(),
-                Script.resource(MountInspection.class, "inspect-mount.sh").text()));
+        jobs(mount)
+            + """
+            if %s; then
+              links=$(cat %s 2> /dev/null)
+              grep -q -s ' cs:.* s.....$' /proc/drbd || find_jobs 0
+              exit 0
+            fi
+            """
+                .formatted(isSwitched, Shell.quote(links))
+            + inspection("with_commands=0 named=''"));
+  }
+
+  /** Defines the shell function {@code links_to_mount}, for {@code $mount}. */
+  public static String linkSearch() {
+    return script("data-names.sh");
+  }
+
+  private static String jobs(String mount) {
+    return "mount=" + Shell.quote(mount) + "\n" + script("find-jobs.sh");
+  }
+
+  private static String inspection(String inputs) {
+    return inputs
+        + "\n"
+        + DataSurvey.functions()
+        + linkSearch()
+        + script("idle-users.sh")
+        + script("inspect-mount.sh");
+  }
+
+  private static String script(String name) {
+    return Script.resource(MountInspection.class, name).text();
   }
 
   /** The reason why no file system at that path can be protected. */
@@ -191,6 +235,52 @@ public record MountInspection(String mount, NodeFacts facts) {
         .map(line -> line.split(" ", 2))
         .map(words -> new User(words[0], words[1]))
         .toList();
+  }
+
+  /** The running services that only their configuration ties to the file system. */
+  public List<String> idleUnits() {
+    return values("idle");
+  }
+
+  /** The jobs that use the file system, or a database among these units. */
+  public List<ScheduledJob> jobs(List<String> units) {
+    return values("job").stream()
+        .flatMap(line -> ScheduledJob.parse(line).stream())
+        .filter(job -> job.concerns(units))
+        .toList();
+  }
+
+  /** Whether the search for jobs failed, or ran out of time. */
+  public boolean mayHaveOtherJobs() {
+    return !values("unsearched").isEmpty();
+  }
+
+  /** The links that lead into the file system, as in {@code /var/www/html -> /srv/www}. */
+  public List<String> links() {
+    return values("link").stream().map(line -> line.replaceFirst(" ", " -> ")).toList();
+  }
+
+  /** The files in /etc that name the mount point, or a link to it. */
+  public List<String> mentions() {
+    return values("mention");
+  }
+
+  /** An address of this server in a file, whose place is {@code FILE:LINE}. */
+  public record OwnAddress(String address, String place) {}
+
+  public List<OwnAddress> ownAddresses() {
+    return values("address").stream()
+        .map(line -> line.split(" ", 2))
+        .map(words -> new OwnAddress(words[0], words[1]))
+        .toList();
+  }
+
+  /** The lowest TCP port on which the unit listens. */
+  Optional<Integer> port(String unit) {
+    return values("listens " + unit).stream()
+        .filter(port -> port.matches("\\d{1,5}"))
+        .map(Integer::valueOf)
+        .min(Integer::compare);
   }
 
   List<String> options() {

@@ -46,7 +46,7 @@ public record ProtectionProposal(
               .formatted(second.name(), spaceOnSecond(), preferredGroup()));
     }
     if (inspection().users().isEmpty()) {
-      found.add("no running service uses " + mount + "; start the service, so that Cairn finds it");
+      found.add("no running service uses " + mount + "; name one with --service UNIT");
     }
     if (ReplicationNetwork.among(servers()).isEmpty()) {
       found.add("the servers have no subnet in common for replication");
@@ -140,8 +140,8 @@ public record ProtectionProposal(
         "type: " + inspection().format(),
         "over: " + resource,
         "mount: " + mount,
-        list("options", inspection().options()));
-    inspection().users().forEach(user -> service(draft, user, data));
+        YamlScalars.list("options", inspection().options()));
+    new ServiceLayers(inspection(), second.name()).add(draft, data);
     return draft
         .file("cairn protect", cluster, "failover: manual\nprotect: " + resource + "\n")
         .text();
@@ -215,31 +215,5 @@ public record ProtectionProposal(
         "type: lv",
         "over: " + YamlScalars.text(group),
         "size: " + (size.bytes() >> 20) + "M");
-  }
-
-  /** Packages with the same first word belong together, as postgresql-17-postgis-3 does. */
-  private void service(FileDraft draft, MountInspection.User user, String data) {
-    String family = user.unitPackage().replaceFirst("-.*", "") + "-";
-    draft.layers.add(
-        draft.name(user.unit().replaceFirst("\\.service$", "")),
-        "stopped once; " + second.name() + " gets its packages and its configuration",
-        "type: service",
-        "over: " + data,
-        "unit: " + YamlScalars.text(user.unit()),
-        list(
-            "packages",
-            first.facts().system().packages().keySet().stream()
-                .filter(name -> (name + "-").startsWith(family))
-                .sorted()
-                .toList()),
-        inspection()
-            .postgresqlPort()
-            .filter(_ -> user.unit().equals("postgresql.service"))
-            .map(port -> "ready: " + YamlScalars.text("postgresql://:" + port))
-            .orElse(""));
-  }
-
-  private static String list(String key, List<String> values) {
-    return values.isEmpty() ? "" : key + ": " + values.stream().map(YamlScalars::text).toList();
   }
 }

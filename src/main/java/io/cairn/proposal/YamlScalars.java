@@ -1,5 +1,6 @@
 package io.cairn.proposal;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** The quoting of YAML scalars. */
@@ -13,6 +14,11 @@ final class YamlScalars {
   /** The text as a comment of one line. */
   static String comment(String text) {
     return UNPRINTABLE.matcher(text).replaceAll(" ");
+  }
+
+  /** The key with its list; nothing for an empty one. */
+  static String list(String key, List<String> values) {
+    return values.isEmpty() ? "" : key + ": " + values.stream().map(YamlScalars::text).toList();
   }
 
   /** Quotes the text if YAML could read it as anything but that string. */

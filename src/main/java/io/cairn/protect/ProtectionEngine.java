@@ -96,9 +96,17 @@ public final class ProtectionEngine implements HandOver {
 
   @Override
   public List<Finding> check(Context context) {
-    return isPending(context)
-        ? new ProtectionRules(stack(context), context).findings()
-        : withoutKey(context);
+    List<Finding> errors =
+        isPending(context)
+            ? new ProtectionRules(stack(context), context).findings()
+            : withoutKey(context);
+    Stream<Finding> leftBehind =
+        ProtectedStack.of(context.cluster())
+            .filter(_ -> stage(context) != ProtectionStage.NONE)
+            .flatMap(stack -> context.facts(stack.source()))
+            .stream()
+            .flatMap(source -> LeftBehind.findings(context.cluster(), source).stream());
+    return Stream.concat(errors.stream(), leftBehind).toList();
   }
 
   /** An ordinary plan would connect and mount a resource whose switch has to begin again. */
@@ -180,9 +188,10 @@ public final class ProtectionEngine implements HandOver {
                 "")
             .because(
                 "Only one server has the data, so nothing can fail over.",
-                !isPending(context) && stack.isDetached(context)
-                    ? "Keep the detached disk. 'cairn protect --undo' mounts it without DRBD, and starts the services; then make a backup."
-                    : "'cairn apply' goes on, and waits for the sync. 'cairn protect --undo' goes back.");
+                "'cairn apply' goes on, and waits for the sync. 'cairn protect --undo' goes back."
+                    + (!isPending(context) && stack.isDetached(context)
+                        ? "\nKeep the detached disk after an I/O error: go back, which starts the services without DRBD, and make a backup."
+                        : ""));
     return List.of(
         new NodeState(
             stack.source(), "data", Health.DEGRADED, "not yet protected", List.of(finding)));

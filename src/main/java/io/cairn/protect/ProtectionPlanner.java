@@ -25,6 +25,7 @@ import io.cairn.engine.lvm.plan.AdoptedVolume;
 import io.cairn.engine.service.InstalledService;
 import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.unit.Size;
+import io.cairn.proposal.MountInspection;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,9 +113,11 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
             : stack.holdsRecordedData());
     return step.runs(
             stack.functions(),
+            Command.script(MountInspection.linkSearch().strip()),
             Command.script(
                 """
             write_record
+            replace "$record/links" links_to_mount
             require_mount
             replace "%s.d/protect-$resource.conf" printf '[Unit]\\nConditionPathExists=%%s\\n' "$record/switched"
             systemctl daemon-reload"""

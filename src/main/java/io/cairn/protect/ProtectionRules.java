@@ -130,6 +130,7 @@ record ProtectionRules(ProtectedStack stack, Context context) {
     }
     seen.users().stream()
         .map(MountInspection.User::unit)
+        .filter(unit -> !seen.idleUnits().contains(unit))
         .filter(unit -> stack.services().stream().noneMatch(service -> service.unit().equals(unit)))
         .forEach(unit -> causes.add(unit + " depends on it, and has no layer"));
     return causes;

@@ -47,7 +47,8 @@ enum ProtectionStage {
             isRetired
                 + " || findmnt --noheadings --output SOURCE --mountpoint "
                 + Shell.quote(stack.mount())
-                + " | grep -q ^/dev/drbd"));
+                + " | grep -q ^/dev/drbd",
+            stack.record() + "/links"));
   }
 
   static ProtectionStage of(ProtectedStack stack, Context context) {

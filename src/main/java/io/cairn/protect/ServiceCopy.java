@@ -24,6 +24,22 @@ record ServiceCopy(ProtectedStack stack) {
     return steps.map(step -> step.mark(PlanSymbol.CHANGE).needs(installed).build()).toList();
   }
 
+  /** Whether the peer gets that file. */
+  boolean copies(String file) {
+    return stack.services().stream()
+        .flatMap(service -> places(service).stream())
+        .anyMatch(place -> (file + "/").startsWith(place + "/"));
+  }
+
+  /** php8.4-fpm is configured in /etc/php/8.4. */
+  private List<String> places(Service service) {
+    return Stream.concat(
+            new InstalledService(service, stack.cluster()).configuration().stream(),
+            Stream.of("/etc/php").filter(_ -> service.unit().matches("php[\\d.]+-fpm\\.service")))
+        .distinct()
+        .toList();
+  }
+
   private Step.Builder accounts() {
     return Step.node(Subject.OfNode.PROTECT, "compare", stack.peer())
         .says(
@@ -38,7 +54,7 @@ record ServiceCopy(ProtectedStack stack) {
   }
 
   private Step.Builder configuration(Service service) {
-    String places = Shell.join(new InstalledService(service, stack.cluster()).configuration());
+    String places = Shell.join(places(service));
     String read =
         """
         archive=$(mktemp -p /run)

@@ -1,6 +1,6 @@
 ## Probe: a mounted file system, the services that use it, and each obstacle to putting it under DRBD.
-## It follows data-paths.sh.
-## Inputs: mount
+## It follows data-paths.sh, data-names.sh, find-jobs.sh and idle-users.sh.
+## Inputs: mount named with_commands
 obstacle() { echo "obstacle $*"; }
 column() { findmnt --noheadings --nofsroot --output "$1" --mountpoint "$mount"; }
 property() { systemctl show --property="$1" --value -- "$2"; }
@@ -71,13 +71,24 @@ with_umbrellas() {
   done | sort -u
 }
 
+is_loaded() { [ "$(property LoadState "$1")" = loaded ]; }
+is_certain() { echo "$busy" | grep -q -x -F -e "$service"; }
+
+## A service that is only suspected prevents nothing.
+unfit() { ! is_certain || obstacle "$@"; }
+
 inspect_services() {
-  for service in $(users | with_umbrellas | with_umbrellas); do
+  for each in $named; do
+    is_loaded "$each" || obstacle "--service $each: the first server has no such unit, or it is masked"
+  done
+  busy=$({ users; for each in $named; do ! is_loaded "$each" || property Id "$each"; done; } | with_umbrellas | with_umbrellas)
+  for service in $({ echo "$busy"; idle_services | with_umbrellas; } | sort -u); do
+    is_certain || echo "idle $service"
     file=$(property FragmentPath "$service")
     package=$(dpkg-query --search "/usr${file#/usr}" "${file#/usr}" 2> /dev/null | sed -n '1s/:.*//p')
     case $package in
-      '') obstacle "$service depends on it, and is not from a package" ;;
-      cron | systemd* | docker* | containerd* | podman | libvirt* | lxc* | nfs-* | samba) obstacle "$service uses it, and cannot become a service layer" ;;
+      '') unfit "$service depends on it, and is not from a package" ;;
+      cron | systemd* | docker* | containerd* | podman | libvirt* | lxc* | nfs-* | samba | openssh*) unfit "$service uses it, and cannot become a service layer" ;;
       *) echo "service $service $package" ;;
     esac
     (moving=$mount shared='' accepted='' node_specific='' data_paths)
@@ -101,7 +112,12 @@ if source=$(column SOURCE); then
   inspect_mounts
   inspect_fstab
   inspect_links "$mount"
+  # shellcheck disable=SC2034 # for the other parts
+  links=$(links_to_mount)
   inspect_services
+  inspect_settings
+  inspect_sockets
+  find_jobs "$with_commands"
 else
   obstacle "$mount is not a mount point; the data needs a file system of its own"
 fi

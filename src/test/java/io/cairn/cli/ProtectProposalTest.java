@@ -2,6 +2,7 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.Golden;
 import io.cairn.contract.Context;
 import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
@@ -9,6 +10,7 @@ import io.cairn.plan.Planner;
 import io.cairn.proposal.MountInspection;
 import io.cairn.proposal.ProtectionProposal;
 import io.cairn.proposal.foreign.ForeignServer;
+import io.cairn.protect.ProtectionEngine;
 import io.cairn.protect.ProtectionUndo;
 import io.cairn.survey.EditedCase;
 import java.io.IOException;
@@ -88,5 +90,105 @@ class ProtectProposalTest {
     assertThat(Planner.plan(context(_ -> file.replace("204M", "200M"), facts)).findings())
         .map(Finding::seen)
         .contains("r0-disk needs 'size: 204M' for its data and DRBD's metadata");
+  }
+
+  private static UnaryOperator<String> inspected(String lines) {
+    return text ->
+        text.replace("| inspected all\n", lines.replaceAll("(?m)^", "| ") + "| inspected all\n");
+  }
+
+  @Test
+  void proposesTimersThatAreValidOnceUncommented() throws IOException {
+    UnaryOperator<String> facts =
+        inspected(
+            """
+        job /etc/cron.d/dump:2\tpostgresql\topen\t15 4 * * 0\tpostgres\tpg_dumpall > "all-$(date +\\%F)"
+        job /etc/cron.d/dump:3\tpath\tguarded\t@daily\troot\tmail root%text
+        job /etc/cron.d/other:1\tmariadb\topen\t@daily\troot\tmysqldump shop
+        job /etc/crontab:9\tpath\topen\t@reboot\troot\ttrue
+        job /etc/cron.weekly/mirror\tpath\topen\t\troot\t
+        job /etc/systemd/system/tidy.service\tpath\topen\t\troot\t
+        """);
+    String file = proposed(MOUNT, facts);
+
+    Golden.check(
+        Path.of("src/test/resources/protect/timers.txt"),
+        file.substring(file.indexOf("  # After")));
+    assertThat(
+            context(_ -> file.replaceAll("# (\\S+-job\\d?:)", "$1"), facts)
+                .cluster()
+                .layers()
+                .values())
+        .filteredOn(layer -> layer.type().equals("timer"))
+        .hasSize(4);
+    assertThat(Planner.plan(context(_ -> file, facts)).findings())
+        .map(Finding::seen)
+        .containsExactly(
+            "/etc/cron.d/dump:2, /etc/crontab:9, /etc/cron.weekly/mirror, /etc/systemd/system/tidy.service");
+  }
+
+  @Test
+  void proposesChecksFromTheSocketsAndCopiesThePhpConfiguration() throws IOException {
+    UnaryOperator<String> facts =
+        inspected(
+            """
+        service mariadb.service mariadb-server
+        service nginx.service nginx-common
+        service php8.4-fpm.service php8.4-fpm
+        service redis-server.service redis-server
+        listens mariadb.service 3307
+        listens nginx.service 443
+        listens nginx.service 80
+        listens redis-server.service 6379
+        """);
+    String file = proposed(MOUNT, facts);
+
+    assertThat(file).contains("mysql://:3307", "tcp://:80", "6379/tcp");
+    assertThat(new ProtectionEngine().around(List.of(), context(_ -> file, facts)))
+        .filteredOn(step -> step.id().equals("php8-4-fpm/copy-configuration@db2"))
+        .singleElement()
+        .asString()
+        .containsPattern("/etc/php[ ;]");
+  }
+
+  @Test
+  void reportsWhatDoesNotFollowTheDataWithoutRefusing() throws IOException {
+    UnaryOperator<String> facts =
+        inspected(
+            """
+        idle nginx.service
+        service nginx.service nginx-common
+        link /var/www/html /var/lib/postgresql/www
+        link /etc/postgresql/data /var/lib/postgresql/17
+        mention /etc/logrotate.d/own
+        mention /etc/postgresql/17/main/postgresql.conf
+        address 10.1.0.5 /etc/hosts:3
+        address 10.1.0.5 /etc/postgresql/17/main/postgresql.conf:60
+        unsearched jobs
+        """);
+
+    assertThat(Planner.plan(context(text -> text, facts)).findings())
+        .map(it -> it.severity() + " " + it.code() + " " + it.seen())
+        .containsExactly(
+            "WARNING PROTECT-06 unknown jobs: the search did not finish",
+            "WARNING PROTECT-07 nginx.service",
+            "WARNING PROTECT-08 /var/www/html -> /var/lib/postgresql/www",
+            "WARNING PROTECT-10 10.1.0.5 in /etc/postgresql/17/main/postgresql.conf:60",
+            "NOTE PROTECT-09 /etc/logrotate.d/own");
+  }
+
+  @Test
+  void givesAWebServerItsModulesAndPhpItsExtensions() throws IOException {
+    String packages = "nginx libnginx-mod-stream php-common php8.2-fpm php8.4-fpm php8.4-gd ";
+    UnaryOperator<String> services =
+        inspected("service nginx.service nginx-common\nservice php8.4-fpm.service php8.4-fpm\n");
+    String lines = packages.replaceAll("(\\S+) ", "\\$1$1\\$2");
+
+    assertThat(
+            proposed(
+                MOUNT,
+                text ->
+                    services.apply(text).replaceAll("(?m)^(.*)postgresql-common-dev(.*\n)", lines)))
+        .contains("[libnginx-mod-stream, nginx]", "[php-common, php8.4-fpm, php8.4-gd]");
   }
 }

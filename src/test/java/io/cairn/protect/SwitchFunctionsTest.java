@@ -97,7 +97,7 @@ class SwitchFunctionsTest {
       umount data                                       | is not a mount point
       """)
   void theInspectionNamesAnObstacle(String change, String obstacle) {
-    String probe = MountInspection.probe(folder + "/data", "false").script();
+    String probe = MountInspection.probe(folder + "/data", "false", "/dev/null").script();
 
     assertThat(
             run(

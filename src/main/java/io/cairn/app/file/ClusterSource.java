@@ -196,9 +196,10 @@ public final class ClusterSource {
   }
 
   /** Like {@link #create}, for a generated text, which must parse. */
-  public void createChecked(String text) {
-    accepted(ClusterFile.parse(file.toString(), text));
+  public ClusterFile createChecked(String text) {
+    ClusterFile parsed = accepted(ClusterFile.parse(file.toString(), text));
     create(text);
+    return parsed;
   }
 
   /** Replaces the file atomically, and keeps the old one as {@code FILE.before-VERB}. */

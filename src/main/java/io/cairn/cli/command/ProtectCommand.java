@@ -4,6 +4,7 @@ import io.cairn.app.ProtectServer;
 import io.cairn.app.port.UserException;
 import io.cairn.cli.option.ChangeOptions;
 import io.cairn.cli.terminal.ExitCode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -46,6 +47,12 @@ public final class ProtectCommand implements Callable<Integer> {
           "a blank device of the first server for DRBD's metadata, if the data's cannot grow")
   private @Nullable String metadata;
 
+  @Option(
+      names = "--service",
+      paramLabel = "UNIT",
+      description = "a service that uses the data, if Cairn does not find it; repeatable")
+  private List<String> services = new ArrayList<>();
+
   @Option(names = "--undo", description = "mount the file system without DRBD again, with one stop")
   private boolean undo;
 
@@ -54,7 +61,9 @@ public final class ProtectCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (undo ? !hosts.isEmpty() || name != null || metadata != null : hosts.size() != 2 || dryRun) {
+    if (undo
+        ? !hosts.isEmpty() || name != null || metadata != null || !services.isEmpty()
+        : hosts.size() != 2 || dryRun) {
       throw new UserException(
           "expected 'cairn protect HOST:/MOUNT HOST', or 'cairn protect --undo [--dry-run]'.");
     }
@@ -66,7 +75,8 @@ public final class ProtectCommand implements Callable<Integer> {
         hosts.getFirst(),
         hosts.getLast(),
         Optional.ofNullable(name),
-        Optional.ofNullable(metadata));
+        Optional.ofNullable(metadata),
+        services);
     System.out.println(
         "Wrote "
             + cluster.file

@@ -242,7 +242,7 @@ final class DataPathsTest {
   /** The obstacles to protecting /data that concern MariaDB's paths, without their advice. */
   private List<String> obstacles(String setup) {
     String dependent = "systemctl() { case $* in *RequiredBy*.mount) echo db.service ;; esac; }\n";
-    Probe probe = MountInspection.probe("/data", "false");
+    Probe probe = MountInspection.probe("/data", "false", "/dev/null");
     stack.node("n1").reply(probe.name(), run(setup, dependent + probe.script()));
     return new MountInspection("/data", stack.context().facts(new NodeName("n1")).orElseThrow())
         .obstacles().stream()
