@@ -15,6 +15,8 @@ mount -t tmpfs -o mode=0755,size=25% cairn "$run"
 number=0
 for part in / /usr /var /opt; do
   mountpoint --quiet -- "$part" || continue
+  # an overlay on a layer would keep its device open, and so prevent a failover
+  ! grep -q -s '^# Managed by Cairn' "/etc/systemd/system$part.mount" || continue
   number=$((number + 1))
   mkdir -p "$run/$number/new" "$run/$number/work" "$run/root$part"
   mount -t overlay -o "lowerdir=$part,upperdir=$run/$number/new,workdir=$run/$number/work" cairn "$run/root$part"
