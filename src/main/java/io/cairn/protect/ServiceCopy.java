@@ -31,13 +31,8 @@ record ServiceCopy(ProtectedStack stack) {
         .anyMatch(place -> (file + "/").startsWith(place + "/"));
   }
 
-  /** php8.4-fpm is configured in /etc/php/8.4. */
   private List<String> places(Service service) {
-    return Stream.concat(
-            new InstalledService(service, stack.cluster()).configuration().stream(),
-            Stream.of("/etc/php").filter(_ -> service.unit().matches("php[\\d.]+-fpm\\.service")))
-        .distinct()
-        .toList();
+    return new InstalledService(service, stack.cluster()).configuration();
   }
 
   private Step.Builder accounts() {

@@ -59,7 +59,7 @@ record Drift(Service layer, Context context) {
           switch (name) {
             case "mariadb" -> "mysql";
             case "slapd" -> "ldap";
-            default -> name;
+            default -> name.matches("php[\\d.]*-fpm") ? "php" : name;
           };
       places.addAll(List.of("/etc/" + directory, "/etc/" + name + ".conf", "/etc/default/" + name));
     }
