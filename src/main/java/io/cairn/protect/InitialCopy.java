@@ -14,6 +14,7 @@ record InitialCopy(ResourceView.OnNode source, Optional<ResourceView.OnNode> pee
   /** Whether one side proves that only the source's disk is complete, and neither contradicts. */
   boolean isUnfinished() {
     return !isIncomplete(source)
+        && source.ids().filter(ids -> !ids.isUpToDate()).isEmpty()
         && !seesPeerAs(DiskState.UP_TO_DATE)
         && peer.filter(InitialCopy::mayHaveData).isEmpty()
         && (peer.filter(InitialCopy::isIncomplete).isPresent() || sourceKnows());
@@ -22,11 +23,18 @@ record InitialCopy(ResourceView.OnNode source, Optional<ResourceView.OnNode> pee
   /** The peer's state Inconsistent outlasts the connection (drbd_state.c, sanitize_state). */
   private boolean sourceKnows() {
     return seesPeerAs(DiskState.INCONSISTENT)
-        || source.ids().filter(InitialCopy::showsPeerBehind).isPresent();
+        || source.ids().filter(this::showsPeerBehind).isPresent();
   }
 
-  private static boolean showsPeerBehind(GenerationIds ids) {
-    return ids.hasNeverSynced() || (ids.tracksChanges() && ids.isPeerOutdated());
+  /**
+   * The flag is as old as the last write to the metadata, and is also set for a complete, Outdated
+   * peer (drbd_state.c, _drbd_set_state). That may have taken over from a source that has stopped.
+   */
+  private boolean showsPeerBehind(GenerationIds ids) {
+    boolean isUnrivalled =
+        (source.isPrimary() && source.isUpToDate())
+            || peer.filter(ResourceView.OnNode::isNew).isPresent();
+    return ids.hasNeverSynced() || (isUnrivalled && ids.tracksChanges() && ids.isPeerOutdated());
   }
 
   private boolean seesPeerAs(DiskState state) {

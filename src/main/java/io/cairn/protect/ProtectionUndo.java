@@ -81,10 +81,16 @@ public record ProtectionUndo(Context context) {
   /** The peer is down after an interrupted undo. Its volume is never written to. */
   private boolean hasLatestData(ResourceView view) {
     boolean isPeerOut =
-        view.on(stack().peer()).filter(on -> on.isNew() || on.minor().isEmpty()).isPresent();
+        view.on(stack().peer())
+            .filter(on -> on.isNew() || (on.minor().isEmpty() && !hasWrittenAlone(on)))
+            .isPresent();
     return view.on(stack().source())
         .filter(on -> on.isPrimary() && on.isUpToDate() && (on.isConnected() || isPeerOut))
         .isPresent();
+  }
+
+  private static boolean hasWrittenAlone(ResourceView.OnNode on) {
+    return on.ids().filter(ids -> ids.isUpToDate() && ids.tracksChanges()).isPresent();
   }
 
   /** The peer goes first, so that it can never take over with stale data. */
@@ -114,7 +120,7 @@ public record ProtectionUndo(Context context) {
             : "")
         + (isPeerReachable()
             ? ""
-            : " That server did not answer, and may still have the resource's configuration.");
+            : " That server did not answer, and may still have the resource's configuration. If it was ever promoted, its copy may have newer writes: keep it.");
   }
 
   private DevicePath peerDisk() {

@@ -64,7 +64,7 @@ class ProtectUndoTest {
     DETACHED + "," + TARGET,
     "Primary/Unknown Diskless/Inconsistent 1:1:1:1:1:1:0, down - 0:0:0:0:0:0:0",
     "Primary/Unknown UpToDate/Inconsistent 1:1:1:0:0:1:0, silent",
-    "Secondary/Unknown UpToDate/Outdated 1:1:0:0:0:1:0, silent",
+    "Primary/Unknown UpToDate/Outdated 1:1:1:0:0:1:0, silent",
     "down - 1:1:0:0:0:0:0, Secondary/Unknown Inconsistent/DUnknown 0:0:0:0:0:0:0"
   })
   void goesBackWhileThePeerIsIncomplete(String source, String peer) throws IOException {
@@ -82,6 +82,11 @@ class ProtectUndoTest {
     "Primary/Unknown UpToDate/DUnknown 1:1:1:0:0:0:0, silent, label",
     "down - 1:1:0:0:0:1:0, down - 1:1:0:0:0:0:0, label",
     "down - 1:1:0:0:0:1:0, Primary/Unknown UpToDate/DUnknown 1:1:1:0:0:0:0, label",
+    "Secondary/Unknown UpToDate/Outdated 1:1:0:0:0:1:0, silent, label",
+    "down - 1:1:0:0:0:1:0, silent, label",
+    "Primary/Unknown Diskless/DUnknown 1:1:1:1:0:1:0, silent, label",
+    "down - 1:0:0:0:0:0:0, down - 0:0:0:0:0:0:0, label",
+    "Primary/Unknown UpToDate/DUnknown 1:1:1:0:0:0:0, down - 1:1:0:0:0:0:0, protected",
     "down - 0:0:0:0:0:0:0, down - 0:0:0:0:0:0:0, label",
     DETACHED + "," + TARGET + ", protected"
   })
