@@ -59,10 +59,25 @@ find_jobs() {
       close(file)
     }
     function begin_job() { split("", uses); split("", seen); guarded = 0 }
+    ## Any argument may be a password, as in redis-cli -a WORD. So: only programs, absolute paths and bare options.
+    function is_plain(command,   words, count, i, is_first) {
+      if (tolower(command) ~ /pass|pwd|secret|token|key|auth|[ \t]-p[^ ]/) return 0
+      gsub(/2>&1|exit 0|[$][(]date [+][-_\\%A-Za-z]+[)]|"/, "", command)
+      gsub(/[12]?>+/, " ", command)
+      gsub(/[;|&]+[ \t]/, " ; ", command)
+      count = split(command, words, " ")
+      for (i = 1; i <= count; i++) {
+        is_first = i == 1 || words[i - 1] == ";"
+        if (words[i] !~ /^(;|\/[A-Za-z0-9_.\/*-]*|--[a-z-]+|-[A-Za-z][A-Za-z]?[A-Za-z]?)$/ && !(is_first && words[i] ~ /^[a-z0-9_.-]+$/)) return 0
+      }
+      return 1
+    }
     function report(place, schedule, user, command,   each, list) {
       for (each in uses) list = list " " each
       ## the reply may end up in a support bundle, and the command in the cluster file
-      if (!with_commands || tolower(command) ~ /pass|pwd|secret|token|key|auth|:\/\/|[ \t]-p[^ ]/) command = ""
+      if (!with_commands || !is_plain(command)) command = ""
+      ## in a line that lacks a field, these hold a part of the command
+      if (user !~ /^[A-Za-z0-9_][A-Za-z0-9_.@-]*$/ || schedule ~ /=/) { schedule = user = "?"; command = "" }
       if (list != "") printf "job %s\t%s\t%s\t%s\t%s\t%s\n", place, substr(list, 2), guarded ? "guarded" : "open", schedule, user, command
     }
     function next_word(   word) {

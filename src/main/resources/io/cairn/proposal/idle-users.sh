@@ -37,7 +37,7 @@ idle_services() {
 
 ## Only the places are printed: a line may hold a password.
 inspect_settings() {
-  for each in $links; do echo "link $each $(readlink -m -- "$each")"; done
+  for each in $links; do printf 'link %s %s\n' "$each" "$(readlink -m -n -- "$each" | tr '[:cntrl:]' '?')"; done
   settings -r "$(data_pattern)" /etc | cut -d : -f 1 | sort -u | grep -v -E \
     '^/etc/(fstab|passwd$|cron|apparmor|updatedb|systemd/system/(cairn|.*[.]d/(protect-|cairn)))' | sed 's/^/mention /'
   ip -oneline address show scope global | awk '{ sub(/\/.*/, "", $4); print $4 }' | while read -r address; do

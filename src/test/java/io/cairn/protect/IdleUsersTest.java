@@ -126,6 +126,30 @@ class IdleUsersTest {
             "job /etc/systemd/system/tidy.service|path|guarded||root|");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "root redis-cli -a hunter2 --rdb /srv/dump",
+        "root curl -u me:hunter2 -T /srv/dump host",
+        "root zip -Phunter2 /backup/all /srv",
+        "root PW=hunter2 upload /srv",
+        "root upload /srv hunter2",
+        "PGPASSWORD=hunter2 pg_dumpall"
+      })
+  void printsNoPassword(String job) throws IOException {
+    assertThat(inspect("put /etc/crontab '@daily " + job + "'"))
+        .singleElement()
+        .asString()
+        .startsWith("job /etc/crontab:1|")
+        .doesNotContain("hunter2");
+  }
+
+  @Test
+  void keepsTheTargetOfALinkOnOneLine() throws IOException {
+    assertThat(inspect("ln -s '/srv/a\\nb\nc' /var/www/odd"))
+        .containsExactly("link /var/www/odd /srv/a\\nb?c");
+  }
+
   @Test
   void stillFindsAJobOnTheStandbyThroughARecordedLink() throws IOException {
     String setup =
