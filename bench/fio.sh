@@ -8,8 +8,6 @@ cd "$(dirname "$0")/.."
 # the layers cost the processor. For the cache, which is for disks that are slower than SSDs, the hard disks are held
 # back to what one does: 150 requests and 150 MiB a second.
 fio() {
-  . bin/find-jdk.sh
-  find_jdk
   # without the container; beside the stack a plain disk, and two equal volumes of which one has a cache
   sed -e 's/^cluster: vps$/cluster: bench-fio/' -e '/^  shop: /d' -e '/^failover:/,$d' examples/vps.yaml > "$own/fio.yaml"
   cat >> "$own/fio.yaml" <<'END'
@@ -34,13 +32,10 @@ END
   compare plain shop
   # what is read again and again is in the cache before the disks become slow
   fio_on quick randread 4k 20 > /dev/null
-  throttle 150 150
+  throttle bench-fio livenode1 150 150 hdd1 hdd2
   echo "hard disks held back to 150/s       no cache     cache        ratio"
   compare slow quick
   ./cairn lab down -f "$own/fio.yaml" > "$log" 2>&1
-}
-throttle() { # REQUESTS and MIB a second
-  "$JAVA_HOME/bin/java" bench/support/Throttle.java "$(cat "$labs/bench-fio/nodes/livenode1/qmp-path")" "$1" "$2" hdd1 hdd2
 }
 compare() { # two directories below /srv
   while read -r title mode block unit; do

@@ -17,6 +17,13 @@ fresh_nodes() { # FILE
   measure ./cairn lab down -f "$1" > /dev/null
   measure ./cairn lab up --no-apply -f "$1" > /dev/null
 }
+throttle() ( # LAB NODE, the REQUESTS and MIB a second or 0, DISK...
+  . bin/find-jdk.sh
+  find_jdk
+  socket=$(cat "$labs/$1/nodes/$2/qmp-path")
+  shift 2
+  "$JAVA_HOME/bin/java" bench/support/Throttle.java "$socket" "$@"
+)
 # processor time in milliseconds that the nodes of that lab have had: what else runs on this machine is not in it
 processor() { # NAME of the lab
   ticks=0

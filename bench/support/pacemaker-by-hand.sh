@@ -2,11 +2,13 @@
 # Two fresh nodes that take over from each other as the documentation of Pacemaker and DRBD sets it up: an ext4 over DRBD,
 # an address and log.service, with default times; for bench/run failover. Ends when db1 has all of it in use.
 # Sources: "Clusters from Scratch" (Pacemaker 2.1), "The DRBD User's Guide" for 8.4, "Integrating DRBD with Pacemaker clusters".
-# usage: pacemaker-by-hand.sh SSH_CONFIG bmc|watchdog BMC_PASSWORD
+# usage: pacemaker-by-hand.sh SSH_CONFIG bmc|watchdog BMC_PASSWORD [COUNT]
+# With COUNT, that many services of scenarios/fixtures/apps.sh, each on a logical volume, replace log.service.
 set -eu
 config=$1
 fencing=$2
 password=$3
+apps=${4:-}
 case $fencing in
   bmc) packages=fence-agents daemons='corosync pacemaker' quorum='two_node: 1' boards='board-db1 board-db2' ;;
   watchdog) packages='sbd corosync-qdevice' daemons='corosync corosync-qdevice pacemaker' boards='' quorum='device {
@@ -21,6 +23,98 @@ case $fencing in
 esac
 on() { ssh -F "$config" "$1" 'sh -seu'; } # NODE: runs standard input there
 
+for_each() { # FUNCTION that prints the text for one service
+  for n in $(seq "${apps:-1}"); do
+    disk=/dev/disk/by-id/virtio-data directory=/srv/data address=10.1.0.30 unit=log
+    [ -z "$apps" ] || disk=/dev/vg/r$n directory=/srv/app$n address=10.1.0.$((100 + n)) unit=app$n
+    $1
+  done
+}
+replica() {
+  cat <<END
+${apps:+lvcreate -q --size 16M --name r$n vg}
+cat > /etc/drbd.d/r$n.res <<'FILE'
+resource r$n {
+  disk { fencing resource-and-stonith; }
+  handlers {
+    fence-peer "/usr/lib/drbd/crm-fence-peer.sh";
+    after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh";
+  }
+  device /dev/drbd$n;
+  disk $disk;
+  meta-disk internal;
+  on db1 { address 10.0.254.1:$((7788 + n)); }
+  on db2 { address 10.0.254.2:$((7788 + n)); }
+}
+FILE
+drbdadm create-md --force r$n
+drbdadm up r$n
+mkdir -p $directory
+END
+}
+file_system() {
+  cat <<END
+until grep -q '^ *$n: cs:Connected' /proc/drbd; do sleep 1; done
+drbdadm new-current-uuid --clear-bitmap r$n/0
+drbdadm primary r$n
+mkfs.ext4 -q /dev/drbd$n
+drbdadm secondary r$n
+END
+}
+resources() {
+  cat <<END
+    <clone id="drbd-clone$n">
+      <meta_attributes id="drbd-clone-meta$n">
+        <nvpair id="drbd-clone-promotable$n" name="promotable" value="true"/>
+        <nvpair id="drbd-clone-promoted-max$n" name="promoted-max" value="1"/>
+        <nvpair id="drbd-clone-clone-max$n" name="clone-max" value="2"/>
+        <nvpair id="drbd-clone-notify$n" name="notify" value="true"/>
+      </meta_attributes>
+      <primitive id="drbd$n" class="ocf" provider="linbit" type="drbd">
+        <instance_attributes id="drbd-set$n"><nvpair id="drbd-resource$n" name="drbd_resource" value="r$n"/></instance_attributes>
+        <operations>
+          <op id="drbd-start$n" name="start" interval="0s" timeout="240s"/>
+          <op id="drbd-stop$n" name="stop" interval="0s" timeout="100s"/>
+          <op id="drbd-monitor-promoted$n" name="monitor" interval="29s" role="Promoted"/>
+          <op id="drbd-monitor$n" name="monitor" interval="31s" role="Unpromoted"/>
+        </operations>
+      </primitive>
+    </clone>
+    <group id="all$n">
+      <primitive id="fs$n" class="ocf" provider="heartbeat" type="Filesystem">
+        <instance_attributes id="fs-set$n">
+          <nvpair id="fs-device$n" name="device" value="/dev/drbd$n"/>
+          <nvpair id="fs-directory$n" name="directory" value="$directory"/>
+          <nvpair id="fs-type$n" name="fstype" value="ext4"/>
+        </instance_attributes>
+        <operations><op id="fs-monitor$n" name="monitor" interval="20s" timeout="40s"/></operations>
+      </primitive>
+      <primitive id="ip$n" class="ocf" provider="heartbeat" type="IPaddr2">
+        <instance_attributes id="ip-set$n">
+          <nvpair id="ip-address$n" name="ip" value="$address"/>
+          <nvpair id="ip-prefix$n" name="cidr_netmask" value="24"/>
+        </instance_attributes>
+        <operations><op id="ip-monitor$n" name="monitor" interval="30s"/></operations>
+      </primitive>
+      <primitive id="log$n" class="systemd" type="$unit">
+        <operations><op id="log-monitor$n" name="monitor" interval="60s"/></operations>
+      </primitive>
+    </group>
+END
+}
+constraints() {
+  cat <<END
+    <rsc_colocation id="with-drbd$n" score="INFINITY" rsc="all$n" with-rsc="drbd-clone$n" with-rsc-role="Promoted"/>
+    <rsc_order id="after-drbd$n" first="drbd-clone$n" first-action="promote" then="all$n" then-action="start"/>
+    <rsc_location id="prefer-db1$n" rsc="all$n" node="db1" score="50"/>
+END
+}
+started() {
+  cat <<END
+until crm_resource --locate --resource log$n 2> /dev/null | grep -q 'running on: db1'; do sleep 1; done
+END
+}
+
 prepare() { # last byte of the address for the copies
   cat <<END
 printf 'auto eth1\niface eth1 inet static\n  address 10.0.254.$1/30\n' > /etc/network/interfaces.d/eth1
@@ -34,23 +128,8 @@ apt-get -qq update
 apt-get -qq install --no-install-recommends drbd-utils corosync pacemaker pacemaker-cli-utils resource-agents psmisc $packages > /dev/null
 rm /usr/sbin/policy-rc.d
 modprobe drbd
-cat > /etc/drbd.d/r0.res <<'FILE'
-resource r0 {
-  disk { fencing resource-and-stonith; }
-  handlers {
-    fence-peer "/usr/lib/drbd/crm-fence-peer.sh";
-    after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh";
-  }
-  device /dev/drbd0;
-  disk /dev/disk/by-id/virtio-data;
-  meta-disk internal;
-  on db1 { address 10.0.254.1:7788; }
-  on db2 { address 10.0.254.2:7788; }
-}
-FILE
-drbdadm create-md --force r0
-drbdadm up r0
-mkdir -p /srv/data
+${apps:+vgcreate -q vg /dev/disk/by-id/virtio-data}
+$(for_each replica)
 cat > /etc/corosync/corosync.conf <<'FILE'
 totem {
   version: 2
@@ -116,67 +195,25 @@ start db1 & first=$!
 start db2
 wait $first
 on db1 <<END
-until grep -q 'cs:Connected' /proc/drbd; do sleep 1; done
-drbdadm new-current-uuid --clear-bitmap r0/0
-drbdadm primary r0
-mkfs.ext4 -q /dev/drbd0
-drbdadm secondary r0
+$(for_each file_system)
 until crm_mon -1 2> /dev/null | grep -q 'Online: \[ db1 db2 \]'; do sleep 1; done
 [ $fencing = bmc ] || crm_attribute --name stonith-watchdog-timeout --update 70
 cat > /root/stock.xml <<'FILE'
 <configuration>
   <resources>
-    <clone id="drbd-clone">
-      <meta_attributes id="drbd-clone-meta">
-        <nvpair id="drbd-clone-promotable" name="promotable" value="true"/>
-        <nvpair id="drbd-clone-promoted-max" name="promoted-max" value="1"/>
-        <nvpair id="drbd-clone-clone-max" name="clone-max" value="2"/>
-        <nvpair id="drbd-clone-notify" name="notify" value="true"/>
-      </meta_attributes>
-      <primitive id="drbd" class="ocf" provider="linbit" type="drbd">
-        <instance_attributes id="drbd-set"><nvpair id="drbd-resource" name="drbd_resource" value="r0"/></instance_attributes>
-        <operations>
-          <op id="drbd-start" name="start" interval="0s" timeout="240s"/>
-          <op id="drbd-stop" name="stop" interval="0s" timeout="100s"/>
-          <op id="drbd-monitor-promoted" name="monitor" interval="29s" role="Promoted"/>
-          <op id="drbd-monitor" name="monitor" interval="31s" role="Unpromoted"/>
-        </operations>
-      </primitive>
-    </clone>
-    <group id="all">
-      <primitive id="fs" class="ocf" provider="heartbeat" type="Filesystem">
-        <instance_attributes id="fs-set">
-          <nvpair id="fs-device" name="device" value="/dev/drbd0"/>
-          <nvpair id="fs-directory" name="directory" value="/srv/data"/>
-          <nvpair id="fs-type" name="fstype" value="ext4"/>
-        </instance_attributes>
-        <operations><op id="fs-monitor" name="monitor" interval="20s" timeout="40s"/></operations>
-      </primitive>
-      <primitive id="ip" class="ocf" provider="heartbeat" type="IPaddr2">
-        <instance_attributes id="ip-set">
-          <nvpair id="ip-address" name="ip" value="10.1.0.30"/>
-          <nvpair id="ip-prefix" name="cidr_netmask" value="24"/>
-        </instance_attributes>
-        <operations><op id="ip-monitor" name="monitor" interval="30s"/></operations>
-      </primitive>
-      <primitive id="log" class="systemd" type="log">
-        <operations><op id="log-monitor" name="monitor" interval="60s"/></operations>
-      </primitive>
-    </group>
+$(for_each resources)
 $(board db1 5s)
 $(board db2 0s)
   </resources>
   <constraints>
-    <rsc_colocation id="with-drbd" score="INFINITY" rsc="all" with-rsc="drbd-clone" with-rsc-role="Promoted"/>
-    <rsc_order id="after-drbd" first="drbd-clone" first-action="promote" then="all" then-action="start"/>
-    <rsc_location id="prefer-db1" rsc="all" node="db1" score="50"/>
+$(for_each constraints)
 $(for id in $boards; do echo "    <rsc_location id='$id-elsewhere' rsc='$id' node='${id#board-}' score='-INFINITY'/>"; done)
   </constraints>
   <rsc_defaults><meta_attributes id="defaults"><nvpair id="stickiness" name="resource-stickiness" value="200"/></meta_attributes></rsc_defaults>
 </configuration>
 FILE
 cibadmin --modify --allow-create --scope configuration --xml-file /root/stock.xml
-until crm_resource --locate --resource log 2> /dev/null | grep -q 'running on: db1'; do sleep 1; done
+$(for_each started)
 crm_resource --wait --timeout=300
 for board in $boards; do
   # the agents' metadata is waited for only some seconds, which an emulated node may not meet
