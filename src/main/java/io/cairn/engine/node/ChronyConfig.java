@@ -4,11 +4,14 @@ import io.cairn.contract.step.ManagedFile;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
+import io.cairn.graph.node.Network;
 import io.cairn.graph.node.Node;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The part of chrony's configuration that makes a cluster agree on one time, even without a time
@@ -79,7 +82,26 @@ final class ChronyConfig {
         .filter(tunnel -> cluster.nodes().keySet().stream().allMatch(tunnel::isOn))
         .findFirst()
         .flatMap(tunnel -> tunnel.addressOf(node))
+        .or(() -> outsideOfPrivateNetwork(node, cluster))
         .or(node::address)
         .or(() -> node.ssh().address());
+  }
+
+  /** The node's address in a network of all nodes, if some nodes lack its replication network. */
+  private static Optional<IpAddress> outsideOfPrivateNetwork(Node node, Cluster cluster) {
+    Predicate<Network> isCommon =
+        network ->
+            network.devices().isEmpty() || network.devices().size() == cluster.nodes().size();
+    Collection<Network> networks = cluster.networks().values();
+    boolean isPrivate =
+        networks.stream()
+            .filter(network -> node.address().filter(network.subnet()::contains).isPresent())
+            .anyMatch(isCommon.negate());
+    return isPrivate
+        ? networks.stream()
+            .filter(isCommon)
+            .flatMap(network -> network.addressOf(node).stream())
+            .findFirst()
+        : Optional.empty();
   }
 }
