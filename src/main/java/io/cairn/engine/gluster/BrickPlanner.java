@@ -164,12 +164,21 @@ record BrickPlanner(GlusterVolume layer, Context context, NodeName coordinator, 
     return String.join("\n", lines);
   }
 
-  /** Waits until the files have migrated; the migration continues even if nobody waits. */
+  /**
+   * Waits until the files have migrated; the migration continues even if nobody waits. A query
+   * fails while another command holds the volume's lock.
+   */
   private static String follow(String what) {
     return """
-        told() { gluster --xml volume %1$s status | sed -n '/<aggregate>/,/<.aggregate>/s/.*<'"$1"'>\\(.*\\)<.*/\\1/p'; }
-        while [ "$(told statusStr)" = 'in progress' ]; do
-          progress "$(told files) files moved"
+        told() { printf '%%s\\n' "$reply" | sed -n '/<aggregate>/,/<.aggregate>/s/.*<'"$1"'>\\(.*\\)<.*/\\1/p'; }
+        unanswered=0
+        while [ $unanswered -lt 30 ]; do
+          reply=$(gluster --xml volume %1$s status) || reply=
+          case $(told statusStr) in
+            'in progress') unanswered=0; progress "$(told files) files moved" ;;
+            '' | 'not started') unanswered=$((unanswered + 1)) ;;
+            *) break ;;
+          esac
           sleep 2
         done
         [ "$(told statusStr)" = completed ] && [ "$(told failures)" = 0 ] || { gluster volume %1$s status >&2; exit 1; }
