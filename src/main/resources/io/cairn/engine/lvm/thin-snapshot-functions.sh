@@ -25,15 +25,14 @@ generations() {
   done 2> /dev/null
 }
 
-# Checks that the volume group and the volume are the expected ones, and active on this node.
+# Checks that the volume is Cairn's, and active on this node. Its volume group may be the installer's, without a tag.
 look() {
   generation=$(generations) || { echo "postponed: $resources is not in use, or not up to date on this node"; exit "$status"; }
-  ask vgs --noheadings --options vg_missing_pv_count,vg_tags -- "$group"
-  read -r missing tags <<END
+  ask vgs --noheadings --options vg_missing_pv_count -- "$group"
+  read -r missing <<END
 $said
 END
   [ "$missing" = 0 ] || die "$missing devices of $group are missing"
-  has "$tags" "cairn:$cluster" || die "$group is not managed by Cairn: its tags are $tags"
   ask lvs --noheadings --options segtype,lv_active,pool_lv,lv_tags -- "$group/$volume"
   read -r type active in tags <<END
 $said

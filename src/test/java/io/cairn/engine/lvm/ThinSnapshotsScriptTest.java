@@ -59,7 +59,7 @@ class ThinSnapshotsScriptTest {
 
   @BeforeEach
   void aVolumeInAPool() throws IOException {
-    tool("vgs", "echo '  0 " + CAIRN + "'");
+    tool("vgs", "echo '  0'");
     tool("lvs", LVS);
     tool("lvcreate", LVCREATE);
     tool("lvremove", LVREMOVE);
@@ -302,12 +302,10 @@ class ThinSnapshotsScriptTest {
 
   @Test
   void doesNothingWhereLvmIsNotSure() throws Exception {
-    tool("vgs", "echo '  WARNING: Not using device /dev/vdb for PV x.' >&2; echo '  0 cairn:erp'");
+    tool("vgs", "echo '  WARNING: Not using device /dev/vdb for PV x.' >&2; echo '  0'");
     assertThat(run("1h:3600:24").exit()).isEqualTo(1);
-    tool("vgs", "echo '  1 cairn:erp'");
+    tool("vgs", "echo '  1'");
     assertThat(run("1h:3600:24").said()).contains("1 devices of vg0 are missing");
-    tool("vgs", "echo '  0 theirs'");
-    assertThat(run("1h:3600:24").said()).contains("vg0 is not managed by Cairn");
     tool("vgs", "exit 5");
     assertThat(run("1h:3600:24").exit()).isEqualTo(1);
     assertThat(ran()).isEmpty();
