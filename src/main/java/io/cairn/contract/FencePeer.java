@@ -15,6 +15,9 @@ public final class FencePeer {
    */
   public static final String SCRIPT = "/usr/local/lib/cairn/fence-peer.sh";
 
+  /** The time limit of a fencing through a cloud's API, with the wait for the preferred node. */
+  public static final int CLOUD_SECONDS = 270;
+
   /**
    * A marker that exists while Pacemaker is in charge; nothing else starts a resource at boot then.
    */

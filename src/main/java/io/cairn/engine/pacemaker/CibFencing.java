@@ -1,5 +1,6 @@
 package io.cairn.engine.pacemaker;
 
+import io.cairn.contract.FencePeer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.node.Fence;
 import java.util.ArrayList;
@@ -89,9 +90,10 @@ record CibFencing(Members members, OmittedResources omitted) {
       all.addAll(List.of("limit", Integer.toString(BEFORE_WATCHDOG)));
       all.addAll(List.of("pcmk_off_retries", "1", "pcmk_reboot_retries", "1"));
     } else if (device.fence().protocol() instanceof Fence.Protocol.OpenStack) {
+      String limit = FencePeer.CLOUD_SECONDS + "s";
       // the loser of a split may live for another 60 s (nova.conf, shutdown_timeout)
       all.addAll(
-          List.of("head_start", "90", "pcmk_off_timeout", "270s", "pcmk_reboot_timeout", "270s"));
+          List.of("head_start", "90", "pcmk_off_timeout", limit, "pcmk_reboot_timeout", limit));
     }
     return all;
   }

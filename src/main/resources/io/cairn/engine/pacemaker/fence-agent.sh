@@ -44,9 +44,17 @@ power_off() {
   return $status
 }
 
+# The monitor action of a hypervisor's or cloud's agent only lists the VMs, and succeeds without this one (fencing.py,
+# fence_action). The status action exits with 2 for a VM that is off, but also for a wrong option.
+monitor() {
+  case $command in *--plug=*) ;; *) eval "exec $command --action=monitor" ;; esac
+  case $(eval "$command --action=status") in *'Status: ON' | *'Status: OFF') ;; *) return 1 ;; esac
+}
+
 case $action in
   off | reboot) give_way; power_off ;;
-  on | status | monitor) eval "exec $command --action=$action" ;;
+  monitor) monitor ;;
+  on | status) eval "exec $command --action=$action" ;;
   validate-all) [ -n "$command" ] ;;
   metadata)
     cat <<END

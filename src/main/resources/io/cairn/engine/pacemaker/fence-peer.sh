@@ -1,9 +1,9 @@
 #!/bin/sh
-# sh fence-peer.sh RESOURCE NODE NODE [both]
+# sh fence-peer.sh RESOURCE NODE NODE [both [SECONDS]]
 # DRBD's fence-peer handler (drbd.conf-8.4(5)): run when a primary loses its peer, and before a promotion without the peer.
 # Nothing is written until it exits with 4 or 7: then the peer cannot take over with its older replica.
 # shellcheck disable=SC2154
-resource=$1 first_node=$2 use=${4:-one}
+resource=$1 first_node=$2 use=${4:-one} head_start=${5:-45}
 # 5: the peer is assumed dead, as with manual failover
 [ -e /var/lib/cairn/pacemaker/decides ] || exit 5
 # shellcheck source=/dev/null
@@ -73,7 +73,14 @@ has_first_vote() {
 # wait for up to 30 s, see fence_cairn.
 fence_peer() {
   is_primary || return 1
-  [ "$self" = "$first_node" ] || sleep 45
+  waited=0
+  while [ "$self" != "$first_node" ] && [ $waited -lt "$head_start" ]; do
+    sleep 5
+    waited=$((waited + 5))
+    look_at_peer
+    read_state
+    [ "$seen" = online ] && is_primary && ! is_connected || return 1
+  done
   say warning "the replica on $peer is disconnected in dual-primary mode: fencing $peer"
   stonith_admin --reboot "$peer" --timeout=120 > /dev/null 2>&1
 }

@@ -69,13 +69,22 @@ class FenceAgentTest {
     assertThat(cut("a", OF_TWO, "exit " + exit).exit()).isEqualTo(exit);
   }
 
+  @ParameterizedTest
+  @CsvSource({"echo Status: ON, 0", "echo Status: OFF; exit 2, 0", "exit 1, 1", "exit 2, 1"})
+  void theMonitorOfAHypervisorNeedsTheStateOfTheVm(String reply, int exit) throws Exception {
+    assertThat(run("action=monitor\ncommand=board --plug=a\n", reply))
+        .isEqualTo(new Ended(exit, List.of("status")));
+  }
+
   private Ended cut(String node, String more, String board) throws Exception {
+    return run("action=off\ncommand=board\nof=" + node + "\n" + more, board);
+  }
+
+  private Ended run(String parameters, String board) throws Exception {
     Path calls = Files.writeString(folder.resolve("calls"), "");
-    program("board", "echo \"${1#--action=}\" >> calls\n" + board);
+    program("board", "for last; do :; done; echo \"${last#--action=}\" >> calls\n" + board);
     program("sleep", "echo \"sleep $1\" >> calls");
-    Path input =
-        Files.writeString(
-            folder.resolve("input"), "action=off\ncommand=board\nof=" + node + "\n" + more);
+    Path input = Files.writeString(folder.resolve("input"), parameters);
     ProcessBuilder agent =
         new ProcessBuilder("sh", "-c", FenceAgent.TEXT)
             .directory(folder.toFile())

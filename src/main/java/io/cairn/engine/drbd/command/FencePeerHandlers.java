@@ -4,6 +4,7 @@ import io.cairn.contract.FencePeer;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
+import io.cairn.graph.node.Fence;
 import io.cairn.graph.policy.Failover;
 import java.util.List;
 import java.util.Optional;
@@ -23,10 +24,19 @@ public record FencePeerHandlers(Drbd resource, Cluster cluster) {
                 FencePeer.SCRIPT,
                 resource.name(),
                 nodes.stream().map(NodeName::text).collect(Collectors.joining(" ")),
-                resource.isShared() ? " both" : "");
+                resource.isShared() ? " both" + headStart(nodes) : "");
     return Optional.of(
         handlers
             .map(section -> section.replaceFirst("handlers \\{\n", "handlers {\n" + line))
             .orElse("  handlers {\n" + line + "  }\n"));
+  }
+
+  /** The second node must not fence while the cloud is still powering it off. */
+  private String headStart(List<NodeName> nodes) {
+    boolean isInCloud =
+        nodes.stream()
+            .flatMap(node -> cluster.node(node).fencing().devices().stream())
+            .anyMatch(device -> device.protocol() instanceof Fence.Protocol.OpenStack);
+    return isInCloud ? " " + FencePeer.CLOUD_SECONDS : "";
   }
 }
