@@ -33,7 +33,7 @@ freeze() { # MIB: the longest pause of a writer
   dirty n1 "$1"
   # shellcheck disable=SC2016 # for the node's bash
   on n1 'while echo "${EPOCHREALTIME%???}"; do sleep 0.1; done > /srv/data/times &
-    systemctl start cairn-backup-data.service; status=$?; kill $!; cat /srv/data/times; exit $status' > "$own/times"
+    sh /usr/local/lib/cairn/backup.sh run data /srv/data >&2; status=$?; kill $!; cat /srv/data/times; exit $status' > "$own/times"
   awk 'NR > 1 && $1 - last > most { most = $1 - last } { last = $1 } END { print int(most * 1000) }' "$own/times"
 }
 row() { # TEXT FUNCTION

@@ -54,7 +54,9 @@ fresh_nodes "$file"
 measure ./cairn apply --yes --lab -f "$file" > /dev/null
 # unwritten blocks would be resynchronized as discards
 writes --size=320M > /dev/null
+# the replicas are equal, so only checksums would cross the link
+for node in n1 n2; do on $node 'sed -i /csums-alg/d /etc/drbd.d/r0.res; drbdadm adjust r0'; done
 scale_rates
 on n2 'drbdadm invalidate r0; until grep -q SyncTarget /proc/drbd; do sleep 1; done; drbdadm pause-sync r0'
 row 'the link is slower' 33 13
-row 'the disks are slower' 33 3
+row 'the disks are slower' 66 4

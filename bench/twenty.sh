@@ -4,22 +4,22 @@ set -eu
 cd "$(dirname "$0")/.."
 . bench/support/common.sh
 
-# the scenario's cluster, with the names, the BMCs and the default timeout of bench/run failover
+# the scenario's cluster, with the names, the BMCs and the release of bench/run failover
 file=$own/twenty.yaml
-sed -E "s/^cluster: .*/cluster: bench-twenty/; s/, prefer: n2//; s/^  n([12]):/  db\1:/; /^node-timeout/d
+sed -E "s/^cluster: .*/cluster: bench-twenty/; s/, prefer: n2//; s/^  n([12]):/  db\1:/; s|^lab: \{|lab: { system: debian/12,|
   s|ipmi: ([0-9.]+)|redfish: 'https://\1/redfish/v1/Systems/1'|" scenarios/fixtures/twenty-services.yaml > "$file"
 ssh_config=$labs/bench-twenty/ssh_config
 on() { ssh -F "$ssh_config" "$@"; }
 cost() { on db1 sh -s "$1" < bench/support/node-cost.sh; }
 all_answer() { measure on db2 "timeout 1800 sh -c 'until bash apps ask 20; do sleep 2; done'"; }
 
-for how in cairn stock; do
+for how in stock cairn; do
   printf '%-40s %10s %8s\n' $how processes 'CPU ms'
   fresh_nodes "$file"
   for node in db1 db2; do on $node 'cat > apps; bash apps units' < scenarios/fixtures/apps.sh; done
   case $how in
     cairn) measure ./cairn apply --yes --lab -f "$file" ;;
-    stock) measure sh bench/support/pacemaker-by-hand.sh "$ssh_config" bmc "$(cat "$labs/bench-twenty/board-password")" 20 ;;
+    stock) measure timeout 3600 sh bench/support/pacemaker-by-hand.sh "$ssh_config" bmc "$(cat "$labs/bench-twenty/board-password")" 20 ;;
   esac > /dev/null
   # shellcheck disable=SC2016 # for the node's shell
   on db1 'for i in $(seq 20); do echo $i > /srv/app$i/note; done; sync; crm_resource --wait --timeout=600'

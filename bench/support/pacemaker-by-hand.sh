@@ -3,12 +3,14 @@
 # an address and log.service, with default times; for bench/run failover. Ends when db1 has all of it in use.
 # Sources: "Clusters from Scratch" (Pacemaker 2.1), "The DRBD User's Guide" for 8.4, "Integrating DRBD with Pacemaker clusters".
 # usage: pacemaker-by-hand.sh SSH_CONFIG bmc|watchdog BMC_PASSWORD [COUNT]
-# With COUNT, that many services of scenarios/fixtures/apps.sh, each on a logical volume, replace log.service.
+# With COUNT, that many services of scenarios/fixtures/apps.sh, each on a logical volume, replace log.service,
+# and the timeouts suit an emulated CPU with that many agents.
 set -eu
 config=$1
 fencing=$2
 password=$3
 apps=${4:-}
+patience=${apps:+300s}
 case $fencing in
   bmc) packages=fence-agents daemons='corosync pacemaker' quorum='two_node: 1' boards='board-db1 board-db2' ;;
   watchdog) packages='sbd corosync-qdevice' daemons='corosync corosync-qdevice pacemaker' boards='' quorum='device {
@@ -87,7 +89,7 @@ resources() {
           <nvpair id="fs-directory$n" name="directory" value="$directory"/>
           <nvpair id="fs-type$n" name="fstype" value="ext4"/>
         </instance_attributes>
-        <operations><op id="fs-monitor$n" name="monitor" interval="20s" timeout="40s"/></operations>
+        <operations><op id="fs-monitor$n" name="monitor" interval="20s" timeout="${patience:-40s}"/></operations>
       </primitive>
       <primitive id="ip$n" class="ocf" provider="heartbeat" type="IPaddr2">
         <instance_attributes id="ip-set$n">
@@ -111,7 +113,7 @@ END
 }
 started() {
   cat <<END
-until crm_resource --locate --resource log$n 2> /dev/null | grep -q 'running on: db1'; do sleep 1; done
+until crm_resource --locate --resource log$n 2> /dev/null | grep -q 'running on: db1'; do sleep 10; done
 END
 }
 
@@ -135,6 +137,7 @@ totem {
   version: 2
   cluster_name: stock
   transport: knet
+  ${apps:+token: 20000}
   crypto_cipher: aes256
   crypto_hash: sha256
 }
@@ -212,9 +215,10 @@ $(for id in $boards; do echo "    <rsc_location id='$id-elsewhere' rsc='$id' nod
   <rsc_defaults><meta_attributes id="defaults"><nvpair id="stickiness" name="resource-stickiness" value="200"/></meta_attributes></rsc_defaults>
 </configuration>
 FILE
+${patience:+crm_attribute --type op_defaults --name timeout --update $patience}
 cibadmin --modify --allow-create --scope configuration --xml-file /root/stock.xml
 $(for_each started)
-crm_resource --wait --timeout=300
+crm_resource --wait --timeout=1800
 for board in $boards; do
   # the agents' metadata is waited for only some seconds, which an emulated node may not meet
   until crm_resource --locate --resource \$board 2> /dev/null | grep -q 'is running on'; do
