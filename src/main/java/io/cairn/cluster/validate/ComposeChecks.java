@@ -13,16 +13,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The checks of a Compose application's {@code over}, its {@code jobs} and its absolute paths. */
+/**
+ * The checks of a Compose application's {@code over}, its {@code jobs}, its floating IP and its
+ * absolute paths.
+ */
 record ComposeChecks(Draft draft, Map<String, ComposeFile> files, Problems problems) {
-  /** The socket is that of the application's own daemon, and the others hold no data. */
-  private static final Set<String> HARMLESS =
-      Set.of("/var/run/docker.sock", "/run/docker.sock", "/etc/localtime", "/etc/timezone");
+  private static final Set<String> SOCKETS = Set.of("/var/run/docker.sock", "/run/docker.sock");
 
   void run() {
     ComposeGrammar.layers(draft).forEach(this::over);
     files.forEach(this::jobs);
     files.forEach(this::paths);
+    files.forEach(this::socket);
+    files.forEach(this::address);
   }
 
   private List<String> below(String name, ProvidedKind kind) {
@@ -85,16 +88,17 @@ record ComposeChecks(Draft draft, Map<String, ComposeFile> files, Problems probl
             .toList();
     if (mounts.size() == 1) {
       file.nodePaths().stream()
-          .filter(used -> !HARMLESS.contains(used.path()))
+          .filter(used -> !SOCKETS.contains(used.path()) && !used.path().equals("/etc/localtime"))
           .filter(used -> !(used.path() + "/").startsWith(mounts.getFirst() + "/"))
           .forEach(used -> outside(name, used, mounts.getFirst()));
     }
   }
 
   private void outside(String name, ComposeFile.NodePath used, String mount) {
-    Value.Word file = draft.layer(name).word(ComposeGrammar.FILE).orElseThrow();
+    Value.Word file = fileOf(name);
+    // /etc/timezone holds no data, but a newly installed Debian 13 lacks the file
     Problem problem =
-        used.isWritable()
+        used.isWritable() && !used.path().equals("/etc/timezone")
             ? problems
                 .at(ProblemCode.COMPOSE_WRITES_OUTSIDE, file.at())
                 .because(
@@ -104,5 +108,37 @@ record ComposeChecks(Draft draft, Map<String, ComposeFile> files, Problems probl
                 .at(ProblemCode.COMPOSE_READS_OUTSIDE, file.at())
                 .because("Cairn does not copy it; it must exist on each node.");
     problems.addEach(problem.saw(file.text() + ": " + used.place() + " is outside " + mount, ""));
+  }
+
+  /** By convention, a program that only watches containers mounts the socket read-only. */
+  private void socket(String name, ComposeFile project) {
+    Value.Word file = fileOf(name);
+    project.nodePaths().stream()
+        .filter(used -> SOCKETS.contains(used.path()) && used.isWritable())
+        .findFirst()
+        .ifPresent(
+            used ->
+                problems.add(
+                    problems
+                        .at(ProblemCode.COMPOSE_OWN_CONTAINERS, file.at())
+                        .saw(file.text() + ": " + used.place() + " mounts Docker's socket", "")
+                        .because(
+                            "Containers that the application creates are not monitored, get no published ports, and stay down after a failover.")));
+  }
+
+  private void address(String name, ComposeFile project) {
+    if (project.ports().isEmpty() && !below(name, ProvidedKind.ADDRESS).isEmpty()) {
+      Value.Word file = fileOf(name);
+      problems.add(
+          problems
+              .at(ProblemCode.COMPOSE_NO_PORT, file.at())
+              .saw(file.text() + " publishes no port on the floating IP", "")
+              .correct(
+                  "add 'ports' to the service that clients use; Cairn reads no second Compose file"));
+    }
+  }
+
+  private Value.Word fileOf(String name) {
+    return draft.layer(name).word(ComposeGrammar.FILE).orElseThrow();
   }
 }

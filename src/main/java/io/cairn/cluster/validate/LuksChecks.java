@@ -9,7 +9,9 @@ import io.cairn.cluster.yaml.Value;
 import io.cairn.diagnostic.ProblemCode;
 import java.util.Optional;
 
-/** The checks of encrypted layers: their key server, and their place in the stack. */
+/**
+ * The checks of encrypted layers: their key server, their backups, and their place in the stack.
+ */
 record LuksChecks(Draft draft, DraftStack stack, Problems problems) {
   void run() {
     draft
@@ -19,6 +21,7 @@ record LuksChecks(Draft draft, DraftStack stack, Problems problems) {
               if (Draft.type(layer).offers() == ProvidedKind.ENCRYPTED) {
                 keyServer(name, layer);
                 place(name, layer);
+                backup(name, layer);
               }
             });
   }
@@ -62,6 +65,29 @@ record LuksChecks(Draft draft, DraftStack stack, Problems problems) {
                               "a URL, or a node of the file that does not have '" + name + "'")
                           .because(
                               "Tang protects a disk only if the two are not stolen together.")));
+    }
+  }
+
+  /** With a key file, the system disk has to be protected anyway. */
+  private void backup(String name, Value.Fields layer) {
+    if (draft.file().fields("backup").isPresent()) {
+      layer
+          .word("unlock")
+          .filter(unlock -> !unlock.text().equals("key-file"))
+          .ifPresent(
+              unlock ->
+                  problems.add(
+                      problems
+                          .at(ProblemCode.LUKS_BACKUP, unlock.at())
+                          .saw(
+                              "'"
+                                  + name
+                                  + "' has a sealed key, but the backup password is a plain file on the system disk",
+                              "")
+                          .because(
+                              "The repository's credentials are there too, and the restore test of a VM writes its disk there.")
+                          .correct(
+                              "encrypt the system disks, or erase them before they leave your site")));
     }
   }
 
