@@ -110,10 +110,18 @@ public final class FailoverGrammar {
   static final Key NODE_TIMEOUT =
       Key.optional(
           "node-timeout",
-          new Shape.Text(TextRule.NODE_TIMEOUT),
+          new Shape.Text(TextRule.SHORT_DURATION),
           "3s; 10s with `link: wan`",
           "With `failover: automatic`: how long a node may be unresponsive before it is fenced.",
           "90s");
+
+  static final Key MONITOR_INTERVAL =
+      Key.optional(
+          "monitor-interval",
+          new Shape.Text(TextRule.SHORT_DURATION),
+          "10s",
+          "With `failover: automatic`: the pause between two health checks of the layers over a DRBD resource.",
+          "30s");
 
   static final Key FAILBACK =
       Key.optional(
@@ -160,6 +168,9 @@ public final class FailoverGrammar {
     return new FailoverPolicy(
         file.word("witness").map(word -> new NodeName(word.text())),
         file.word("node-timeout").map(word -> duration(word.text())),
+        file.word("monitor-interval")
+            .map(word -> duration(word.text()))
+            .orElse(FailoverPolicy.DEFAULT.monitorInterval()),
         file.word("failback").filter(word -> FieldValues.isTrue(word.text())).isPresent(),
         FieldValues.texts(file, "priority").stream().map(LayerName::new).toList(),
         file.fields("memory").map(FailoverGrammar::memory).orElse(MemoryPolicy.DEFAULT));
@@ -171,7 +182,7 @@ public final class FailoverGrammar {
         FieldValues.size(memory, "overcommit").orElse(MemoryPolicy.DEFAULT.overcommit()));
   }
 
-  /** Parses a text that {@link TextRule#NODE_TIMEOUT} resembles. */
+  /** Parses a text that {@link TextRule#SHORT_DURATION} resembles. */
   static Duration duration(String text) {
     int number = Integer.parseInt(text.replaceAll("\\D", ""));
     return text.endsWith("s") ? Duration.ofSeconds(number) : Duration.ofMinutes(number);

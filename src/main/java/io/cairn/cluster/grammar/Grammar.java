@@ -262,6 +262,7 @@ public final class Grammar {
                   "manual"),
               FailoverGrammar.WITNESS,
               FailoverGrammar.NODE_TIMEOUT,
+              FailoverGrammar.MONITOR_INTERVAL,
               FailoverGrammar.FAILBACK,
               FailoverGrammar.PRIORITY,
               FailoverGrammar.MEMORY,

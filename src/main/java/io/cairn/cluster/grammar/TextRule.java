@@ -272,7 +272,7 @@ public enum TextRule {
       _ -> true),
   // qdevice takes no heartbeat interval above 120 s (corosync-qdevice(8),
   // net_heartbeat_interval_max)
-  NODE_TIMEOUT(
+  SHORT_DURATION(
       "a duration",
       "from 3s to 120s, as in 90s or 2min",
       "(?:[3-9]|[1-9][0-9]|1[01][0-9]|120) ?s|[12] ?m(?:in)?",

@@ -104,7 +104,7 @@ final class TypoSuggestions {
           DOMAIN,
           PROXMOX,
           FENCE_USER,
-          NODE_TIMEOUT,
+          SHORT_DURATION,
           LAB_DISK ->
           "";
     };

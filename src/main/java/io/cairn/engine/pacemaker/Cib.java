@@ -142,7 +142,11 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
                 members.cluster().policy().failback() ? "1h" : "10min"),
             CibElement.of("operations")
                 .with(
-                    CibElement.operation(id, "monitor", "10s", "120s"),
+                    CibElement.operation(
+                        id,
+                        "monitor",
+                        members.cluster().policy().monitorInterval().toSeconds() + "s",
+                        "120s"),
                     CibElement.operation(
                         id,
                         "start",

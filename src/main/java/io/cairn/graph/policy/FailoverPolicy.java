@@ -11,12 +11,14 @@ import java.util.Optional;
  *
  * @param witness the node that has the third vote
  * @param nodeTimeout how long a node may be unresponsive; empty to derive it from the link type
+ * @param monitorInterval the pause between two health checks of a resource's layers
  * @param failback whether a resource returns to its preferred node once that is up to date
  * @param priority the most important layer first
  */
 public record FailoverPolicy(
     Optional<NodeName> witness,
     Optional<Duration> nodeTimeout,
+    Duration monitorInterval,
     boolean failback,
     List<LayerName> priority,
     MemoryPolicy memory) {
@@ -27,5 +29,10 @@ public record FailoverPolicy(
   /** The policy of a file that sets none of these keys. */
   public static final FailoverPolicy DEFAULT =
       new FailoverPolicy(
-          Optional.empty(), Optional.empty(), false, List.of(), MemoryPolicy.DEFAULT);
+          Optional.empty(),
+          Optional.empty(),
+          Duration.ofSeconds(10),
+          false,
+          List.of(),
+          MemoryPolicy.DEFAULT);
 }
