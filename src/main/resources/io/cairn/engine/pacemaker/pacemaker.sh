@@ -10,6 +10,7 @@ export LC_ALL=C
 lock=/run/cairn/lock/cairn.lock
 # shellcheck source=/dev/null
 . /usr/local/lib/cairn/cluster.sh
+IFS=. read -r renewed _ < /proc/uptime
 
 # The whole cluster's maintenance mode, as 'failover: manual' and earlier versions of Cairn leave it.
 whole_cluster() { crm_attribute --type crm_config --set-name cairn-options --attr-id cairn-held --name maintenance-mode "$@" > /dev/null 2>&1; }
@@ -26,10 +27,14 @@ lease() { # ID NAME
   </primitive>"
 }
 
+# Every wait calls this, since the probes of many resources outlast a lease. It changes the CIB twice a minute at most.
 renew() {
-  for id in $(held); do
-    cibadmin --modify --scope resources --xml-text "<date_expression id='hold-end-$id' end='$(lease_end)'/>" || true
+  IFS=. read -r uptime _ < /proc/uptime
+  [ $((uptime - renewed)) -ge 30 ] || return 0
+  for leased in $(held); do
+    cibadmin --modify --scope resources --xml-text "<date_expression id='hold-end-$leased' end='$(lease_end)'/>" || true
   done
+  IFS=. read -r renewed _ < /proc/uptime
 }
 
 # Without quorum, or with a node to be fenced, Pacemaker starts nothing, and would never be idle.
@@ -67,7 +72,10 @@ reprobe() {
   # another node may have done this already
   [ -n "$ids" ] || return 0
   /usr/lib/ocf/resource.d/cairn/node report || true
-  for id in $ids; do crm_resource --refresh --resource "$id" > /dev/null 2>&1 || true; done
+  for id in $ids; do
+    crm_resource --refresh --resource "$id" > /dev/null 2>&1 || true
+    renew
+  done
   await_idle || true
 }
 
@@ -78,6 +86,7 @@ await_dc() {
     crm_mon --one-shot --output-as=xml | grep '<current_dc present="true"' | grep -q -v " name=\"$(uname -n)\"" || return 0
     tries=$((tries + 1))
     sleep 3
+    renew
   done
 }
 
@@ -103,11 +112,7 @@ case $verb in
   follow)
     # nothing is locked during the probes, so that the next command of Cairn can begin
     while true; do
-      rounds=0
-      while is_wanted 3; do
-        rounds=$((rounds + 1))
-        [ $((rounds % 10)) != 0 ] || renew
-      done
+      while is_wanted 3; do renew; done
       last=$(cat "$lock.held")
       await_dc
       reprobe

@@ -25,17 +25,24 @@ say() { logger --tag cairn-stack --priority "daemon.$1" "$resource: $2"; last_wo
 # Pacemaker shows this line beside the failure (Pacemaker Administration, "Resource Agents").
 give_up() { echo "ocf-exit-reason:${1:-$last_words}" >&2; }
 
-layer_units() { sed -n 's/^Wants=//p' "/etc/systemd/system/$target" | grep -v -e '^cairn-boot-' -e '^cairn-primary-'; }
+# Every monitor calls these, so they run no program.
+layer_units() {
+  while IFS='=' read -r key value; do
+    case $key:$value in *:cairn-boot-* | *:cairn-primary-*) ;; Wants:*) printf '%s\n' "$value" ;; esac
+  done < "/etc/systemd/system/$target"
+}
+
+yields() { # UNIT
+  file=/etc/systemd/system/$1
+  [ ! -e "$file.d/cairn.conf" ] || file=$file.d/cairn.conf
+  [ ! -e "$file" ] || while read -r line; do
+    case $line in ExecCondition=*cairn-primary-*) return 0 ;; esac
+  done < "$file"
+  return 1
+}
 
 # Omits units that yield to another resource: systemd stops those at times.
-units() {
-  layer_units |
-    while read -r unit; do
-      file=/etc/systemd/system/$unit
-      [ ! -e "$file.d/cairn.conf" ] || file=$file.d/cairn.conf
-      grep -qs '^ExecCondition=.*cairn-primary-' "$file" || echo "$unit"
-    done
-}
+units() { for unit in $(layer_units); do yields "$unit" || printf '%s\n' "$unit"; done; }
 
 # While systemd re-executes, as after an upgrade of libc6, systemctl fails without printing a state
 # (github.com/systemd/systemd/issues/25542).

@@ -25,7 +25,9 @@ class HoldTest {
         Scripts.text("pacemaker.sh")
             .replace(NodeLock.LOCK, "lock")
             .replace(". " + Scripts.SETTINGS, "settled=4")
+            .replace("/proc/uptime", "uptime")
             .replace(Scripts.NODE_AGENT, "true"));
+    Files.writeString(folder.resolve("uptime"), "100.00 1.00\n");
     program("systemctl", "");
     program("systemd-run", "");
     // each claim is of another second
@@ -37,7 +39,7 @@ class HoldTest {
         "cibadmin",
         """
         case $1 in
-          --modify) : > held ;;
+          --modify) echo "$*" | tee held >> changes ;;
           --delete) rm held ;;
           --query) [ ! -e held ] || echo '<meta_attributes id="hold-cairn-r0" score="INFINITY">' ;;
         esac""");
@@ -63,6 +65,14 @@ class HoldTest {
   void staysWhenTheNextCommandHoldsAsWell() throws Exception {
     assertThat(isHeldAfter(MOVE + claim("cairn grow by ann") + "sh script hold cairn-r0; let_go"))
         .isTrue();
+  }
+
+  @Test
+  void isRenewedDuringSlowProbes() throws Exception {
+    program("crm_resource", "echo 200.00 1.00 > uptime");
+
+    assertThat(isHeldAfter(MOVE + "rm changes; exec 9>&-; sh script follow")).isFalse();
+    assertThat(folder.resolve("changes")).content().containsOnlyOnce("hold-end-cairn-r0");
   }
 
   /** With the line by which a real one says who it is; the rest of that needs root. */
