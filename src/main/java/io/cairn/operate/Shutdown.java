@@ -6,6 +6,7 @@ import io.cairn.contract.step.Effect;
 import io.cairn.contract.step.PlanSymbol;
 import io.cairn.contract.step.Step;
 import io.cairn.contract.systemd.Units;
+import io.cairn.contract.timeout.KillReport;
 import io.cairn.engine.pacemaker.PacemakerOperations;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
@@ -65,7 +66,7 @@ public record Shutdown(Context context) {
 
   private static Step stopPacemaker(NodeName node) {
     return step("pacemaker", "stop", node, "Stop Pacemaker and its resources")
-        .runs(Command.exec("systemctl", "stop", "--", "pacemaker.service"))
+        .runs(Command.script(KillReport.around("systemctl stop -- pacemaker.service")))
         .build();
   }
 
@@ -76,7 +77,10 @@ public record Shutdown(Context context) {
         ? Stream.empty()
         : Stream.of(
             step("node", "stop-layers", node, "Stop the workloads, and demote the DRBD resources")
-                .runs(Command.script("systemctl stop -- " + Shell.join(units) + " || true"))
+                .runs(
+                    Command.script(
+                        KillReport.around(
+                            "{ systemctl stop -- " + Shell.join(units) + " || true; }")))
                 .build());
   }
 

@@ -14,6 +14,7 @@ import io.cairn.contract.step.ManagedFile;
 import io.cairn.contract.step.NodeCondition;
 import io.cairn.contract.step.PlanSymbol;
 import io.cairn.contract.step.Step;
+import io.cairn.contract.timeout.KillReport;
 import io.cairn.engine.service.FileChanges.Activation;
 import io.cairn.graph.Service;
 import io.cairn.graph.ServiceFile;
@@ -223,6 +224,10 @@ record FilePlanner(Service layer, NodeName node, Context context) {
             activation
                 .map(_ -> new ServiceCheck(layer, node, context.cluster()).functions())
                 .orElse(""))
+        .withShell(
+            "restart",
+            KillReport.around(
+                "systemctl restart -- \"$unit\" && systemctl start -- \"$unit\" $members"))
         .withShell("onChange", OnChange.commands(changes.files()))
         .withShell("calls", String.join("\n", calls))
         .text();

@@ -34,7 +34,7 @@ start_dependents() {
 reload() { watched=$(invocations) && systemctl reload -- "$unit"; }
 restart() {
   systemctl reset-failed -- "$unit" $members 2> /dev/null || true
-  systemctl restart -- "$unit" && systemctl start -- "$unit" $members && watched=$(invocations)
+  @restart@ && watched=$(invocations)
 }
 activate() { # reload|restart
   is_still_here || return 1
