@@ -74,10 +74,11 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
     // process that waits for DRBD counts as load (proc_loadavg(5))
     options.addAll(List.of("load-threshold", "1000%"));
     // after 20 minutes by default, a node that shuts down abandons its stops, and is fenced
-    // (Pacemaker Explained, "Cluster Options")
-    long longestStop = members.resources().stream().mapToLong(this::stopTimeout).max().orElse(0);
-    if (longestStop > 1200) {
-      options.addAll(List.of("shutdown-escalation", longestStop + "s"));
+    // (Pacemaker Explained, "Cluster Options"). The stops may wait for each other
+    // (node-action-limit).
+    long allStops = members.resources().stream().mapToLong(this::stopTimeout).sum();
+    if (allStops > 1200) {
+      options.addAll(List.of("shutdown-escalation", allStops + "s"));
     }
     noQuorumPolicy(members)
         .or(() -> omitted.shared().stream().findAny().map(_ -> "freeze"))

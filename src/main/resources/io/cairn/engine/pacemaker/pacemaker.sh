@@ -27,7 +27,7 @@ lease() { # ID NAME
   </primitive>"
 }
 
-# Every wait calls this, since the probes of many resources outlast a lease. It changes the CIB twice a minute at most.
+# Renews each lease twice a minute at most. That goes on during the probes, which outlast a lease if there are many.
 renew() {
   IFS=. read -r uptime _ < /proc/uptime
   [ $((uptime - renewed)) -ge 30 ] || return 0

@@ -329,6 +329,19 @@ end_work_in_progress() { # UNIT
   done
 }
 
+# One missed check is no hang, so the checks go on. Without a verdict at that uptime, the unit gets a clean stop.
+is_hung() ( # UNIT UPTIME
+  while [ -e "$run/silent-$1" ] && [ -e "$run/answered-$1" ]; do
+    [ ! -e "$run/hung-$1" ] || exit 0
+    examine
+    # over a broken file system, a shutdown can save nothing
+    for each in $failed; do case $each in *":$1" | fatal:*.mount) exit 0 ;; esac; done
+    [ "$now" -lt "$2" ] || break
+    sleep 1
+  done
+  exit 1
+)
+
 stop() {
   ! needs_fencing || { give_up; return 1; }
   read_retry
@@ -336,9 +349,11 @@ stop() {
   over=$(units)
   # of a mounted unit, systemd shows the source from the mount table (src/core/dbus-mount.c)
   devices=$(for unit in $over; do case $unit in *.mount) systemctl show --property=What --value -- "$unit" ;; esac; done)
+  read_clock
+  verdict_due=$((now + 60))
   for unit in $over; do
     end_work_in_progress "$unit"
-    [ ! -e "$run/silent-$unit" ] || [ ! -e "$run/answered-$unit" ] || terminate "$unit"
+    ! is_hung "$unit" $verdict_due || terminate "$unit"
   done
   # from the top down, by the units' own order; DRBD last, when nothing needs it any more
   # shellcheck disable=SC2086

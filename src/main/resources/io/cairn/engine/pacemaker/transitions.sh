@@ -22,15 +22,25 @@ read_transition() { # UNIT
   started=$1 phase=${2-} phase_began=${3-}
 }
 
+# The seconds by which Pacemaker's timeout, which an administrator may have raised, exceeds the sum of all limits (StackLimits).
+read_spare_time() {
+  allowed=$((${OCF_RESKEY_CRM_meta_timeout:-0} / 1000))
+  spare_start=$((allowed - 600)) spare_stop=$((allowed - 300))
+  for each in $(layer_units); do
+    read_limits "$each"
+    spare_start=$((spare_start - ${start_limit:-0} - ${answer_limit:-0})) spare_stop=$((spare_stop - ${stop_limit:-0}))
+  done
+}
+
 # Succeeds while the unit starts or stops within its limit. Past a workload's limit, it sets $overdue to that limit.
 is_under_way() { # UNIT
+  read_spare_time
   read_limits "$1"
   read_transition "$1"
   overdue=''
-  # a cap that the cluster file does not declare grows with Pacemaker's timeout, which an administrator may have raised
-  allowed=$((${OCF_RESKEY_CRM_meta_timeout:-0} / 1000))
-  case $capped in *start*) [ $((allowed - 900)) -le "$start_limit" ] || start_limit=$((allowed - 900)) ;; esac
-  case $capped in *stop*) [ $((allowed - 300)) -le "$stop_limit" ] || stop_limit=$((allowed - 300)) ;; esac
+  # only a cap that the cluster file does not declare grows
+  case $capped in *start*) [ $spare_start -le 0 ] || start_limit=$((start_limit + spare_start)) ;; esac
+  case $capped in *stop*) [ $spare_stop -le 0 ] || stop_limit=$((stop_limit + spare_stop)) ;; esac
   case $phase in
     starting) [ $((now - phase_began)) -ge "${start_limit:-540}" ] || return 0; overdue=$start_limit ;;
     stopping) [ $((now - phase_began)) -ge "${stop_limit:-240}" ] || return 0; overdue=$stop_limit ;;

@@ -87,6 +87,24 @@ class SlowUnitsTest {
     assertThat(restartsAt(1900)).isTrue();
   }
 
+  /** Two services have 900 s each, and the storage 300 s. */
+  @ParameterizedTest
+  @CsvSource({"2100, 900", "2500, 1300"})
+  void aCapGrowsOnlyByTheTimeThatNoOtherServiceNeeds(int timeout, int cap) throws Exception {
+    node.write("etc/systemd/system/cairn-r0.target", "Wants=db.service\nWants=app.service\n");
+    node.write(
+        "usr/local/lib/cairn/cluster.sh",
+        """
+        OCF_RESKEY_CRM_meta_timeout=%d000
+        read_limits() { start_limit=900 answer_limit=300 stop_limit=900 capped=stop; }
+        """
+            .formatted(timeout));
+
+    assertThat(endlessStop("stop"))
+        .anyMatch(
+            call -> call.endsWith("app.service is still stopping after " + cap + " s: killing it"));
+  }
+
   @Test
   void aFreezeForABackupIsNoSilence() throws Exception {
     part("running", "", 0, 5);
@@ -97,6 +115,14 @@ class SlowUnitsTest {
   @ParameterizedTest
   @CsvSource({"stop-sigkill, 300, false", "final-sigterm, 300, false", "stop, 900, true"})
   void aStopFailsOnceItNoLongerAdvances(String state, int seconds, boolean kills) throws Exception {
+    List<String> calls = endlessStop(state);
+    assertThat(calls)
+        .anyMatch(
+            call -> call.endsWith("the stop has taken " + seconds + " s, and does not advance"));
+    assertThat(calls.contains("systemctl kill --signal=KILL -- db.service")).isEqualTo(kills);
+  }
+
+  private List<String> endlessStop(String state) throws Exception {
     part(state, "12", 0, 5);
     node.clock(1000);
     node.program(
@@ -105,10 +131,6 @@ class SlowUnitsTest {
 
     assertThat(node.run("stack.sh", "stop")).isEqualTo(137);
 
-    List<String> calls = node.calls();
-    assertThat(calls)
-        .anyMatch(
-            call -> call.endsWith("the stop has taken " + seconds + " s, and does not advance"));
-    assertThat(calls.contains("systemctl kill --signal=KILL -- db.service")).isEqualTo(kills);
+    return node.calls();
   }
 }

@@ -74,6 +74,19 @@ class StackAgentTest {
     assertThat(monitorAt(1350)).isEqualTo(1);
   }
 
+  @ParameterizedTest
+  @CsvSource({"exit 0, false", "echo 1040.00 > next; mv next proc/uptime; exit 1, true"})
+  void aStopAfterOneMissedCheckAwaitsTheVerdict(String answer, boolean isHung) throws Exception {
+    monitorAt(1000);
+    node.program("ask", "exit 1");
+    monitorAt(1010);
+    node.program("ask", answer);
+
+    node.run("stack.sh", "stop");
+
+    assertThat(node.calls().contains("systemctl stop -- db.service")).isEqualTo(isHung);
+  }
+
   @Test
   void aCheckThatTimesOutOnASaturatedNodeHasFiveMinutes() throws Exception {
     assertThat(monitorAt(1000)).isZero();
