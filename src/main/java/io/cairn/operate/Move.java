@@ -323,8 +323,8 @@ public final class Move {
         site.runThrough(
             ResourceRelocation.walk(
                     now, move.shifts().stream().map(ResourceRelocation::back).toList())
-                .without(
-                    step -> step.node().equals(move.from()) && alive.contains(step.subject())));
+                .without(step -> step.node().equals(move.from()) && alive.contains(step.subject()))
+                .then(ResourceRelocation.unyield(now.cluster(), move.shifts(), move.plan())));
     if (!back.isComplete()) {
       return new Outcome.Stranded(report, back);
     }

@@ -5,14 +5,17 @@ import io.cairn.contract.LayerState;
 import io.cairn.contract.MemoryBudget;
 import io.cairn.contract.Quiescable;
 import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Condition;
 import io.cairn.contract.step.PlanSymbol;
 import io.cairn.contract.step.Step;
 import io.cairn.contract.step.StepRole;
+import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
+import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -162,5 +165,32 @@ public record ResourceRelocation(Drbd resource, NodeName from, NodeName to, List
             .filter(layer -> context.activeOn(layer).contains(node))
             .flatMap(layer -> context.stop(layer, node).stream())
             .toList());
+  }
+
+  /**
+   * Starts the layers that have yielded to a move in vain. Otherwise only the demotion of the
+   * resource does that, and the move may have failed before the promotion.
+   */
+  static Plan unyield(Cluster cluster, List<ResourceRelocation> shifts, Plan move) {
+    List<Step> steps = new ArrayList<>();
+    for (ResourceRelocation shift : shifts) {
+      for (Layer layer : cluster.yieldingTo(shift.resource(), shift.to()).reversed()) {
+        Condition stopped = Condition.stopped(layer.name(), shift.to());
+        if (move.steps().stream().anyMatch(step -> step.provides().contains(stopped))) {
+          steps.add(
+              Step.layer(layer.name(), "unyield", shift.to())
+                  .says("Start " + layer.name() + " again", "the move is rolled back")
+                  .mark(PlanSymbol.CHANGE)
+                  .runs(
+                      Command.script(
+                          "! systemctl --quiet is-active -- %s || systemctl start --no-block -- %s"
+                              .formatted(
+                                  Shell.quote(Units.below(layer, cluster).orElseThrow()),
+                                  Shell.quote(Units.active(layer, cluster).orElseThrow()))))
+                  .build());
+        }
+      }
+    }
+    return Plan.of(steps);
   }
 }

@@ -186,7 +186,8 @@ public final class DrbdUnits {
 
   /**
    * Stops the layers that yield to the resource before its promotion, and lets them return
-   * afterwards. They get one minute, so that they cannot delay the more important stack for longer.
+   * afterwards. The wait outlasts the default limit of a guest, whose memory is needed, and leaves
+   * the resource agent most of its ten minutes.
    */
   private static String yielding(Drbd resource, NodeName node, Cluster cluster) {
     List<Layer> yielding = cluster.yieldingTo(resource, node);
@@ -195,7 +196,7 @@ public final class DrbdUnits {
     }
     StringBuilder text =
         new StringBuilder(
-            "ExecStartPre=-/usr/bin/timeout 60 /bin/systemctl stop -- %s\n"
+            "TimeoutStartSec=5min\nExecStartPre=-/usr/bin/timeout 240 /bin/systemctl stop -- %s\n"
                 .formatted(
                     yielding.stream()
                         .flatMap(layer -> Units.active(layer, cluster).stream())
@@ -237,8 +238,8 @@ public final class DrbdUnits {
                 RemainAfterExit=yes
                 ExecStart=/bin/sh @script@ primary @resource@
                 ExecStop=/bin/sh @script@ secondary @resource@
-                @yielding@TimeoutSec=2min
-                """)
+                TimeoutSec=2min
+                @yielding@""")
             .withShell("resource", name)
             .withShell("script", DrbdPaths.SCRIPT)
             .withShell("upUnit", DrbdPaths.upUnit(name))

@@ -43,7 +43,8 @@ class YieldingTest {
 
     assertThat(unit)
         .contains(
-            "ExecStartPre=-/usr/bin/timeout 60 /bin/systemctl stop -- cairn-lxc-test.service\n",
+            "TimeoutSec=2min\nTimeoutStartSec=5min\n",
+            "ExecStartPre=-/usr/bin/timeout 240 /bin/systemctl stop -- cairn-lxc-test.service\n",
             """
             ExecStopPost=-/bin/sh -c '[ "$$SERVICE_RESULT" = success ] \
             && systemctl --quiet is-active -- "srv-lab\\\\x2ddata.mount" \
