@@ -12,12 +12,13 @@ for name in attrd_updater cibadmin crm_attribute crm_failcount crm_mon crm_node 
   drbdsetup setsid sleep ss stonith_admin systemctl; do
   eval "$name() { tool $name \"\$@\"; }"
 done
-for name in flock install logger mkdir modprobe progress sync touch; do eval "$name() { :; }"; done
+for name in install logger mkdir modprobe progress renice sync touch; do eval "$name() { :; }"; done
 for name in cat grep ls mv rm sed tail tr; do eval "$name() { /usr/bin/$name \"\$@\"; }"; done
 # no function can have these names
 for name in corosync-cmapctl corosync-qdevice-tool corosync-quorumtool; do alias "$name=tool $name"; done
 # a file is recent until the model removes it
 find() { [ ! -e "$1" ] || echo "$1"; }
+flock() { case $1 in */fence-peer.lock) shift; tool "$@" ;; esac; }
 pidof() { echo 9; }
 timeout() { shift; tool "$@"; }
 export OCF_RESKEY_resource=r0 OCF_RESKEY_CRM_meta_interval=5000

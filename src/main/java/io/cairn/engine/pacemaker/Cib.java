@@ -162,7 +162,9 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
     return limits.limit(id(resource), "stop", StackLimits.of(resource, members.cluster()).stop());
   }
 
-  private static CibElement nodeAgent() {
+  private CibElement nodeAgent() {
+    // a report can update the CIB three times for each resource
+    String report = Math.max(120, 20 * members.resources().size()) + "s";
     return CibElement.of("clone", "id", NODE_CLONE)
         .with(
             CibElement.set(
@@ -180,8 +182,8 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
                 .with(
                     CibElement.of("operations")
                         .with(
-                            CibElement.operation(NODE_AGENT, "monitor", "5s", "120s"),
-                            CibElement.operation(NODE_AGENT, "start", "0s", "120s"),
+                            CibElement.operation(NODE_AGENT, "monitor", "5s", report),
+                            CibElement.operation(NODE_AGENT, "start", "0s", report),
                             CibElement.operation(NODE_AGENT, "stop", "0s", "120s"))));
   }
 

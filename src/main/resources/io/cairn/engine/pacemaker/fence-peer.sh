@@ -14,6 +14,13 @@ resource=$1 first_node=$2 use=${4:-one} head_start=${5:-45}
 say() { logger --tag cairn-fence --priority "daemon.$1" "$resource: $2"; }
 read_quorum() { quorum="$(corosync-quorumtool -s 2> /dev/null | tr -s ' \n' '  ') "; }
 
+# The handlers of all resources run at once, and each may get as much CPU time as all services together: they are in the root
+# cgroup. So they take turns, or they would starve the daemons that they wait for.
+in_turn() { flock "$run/fence-peer.lock" "$@"; }
+crm_mon() { in_turn crm_mon "$@"; }
+crm_attribute() { in_turn crm_attribute "$@"; }
+cibadmin() { in_turn cibadmin "$@"; }
+
 # Sets $seen to online, standby, offline (fenced, or shut down cleanly) or unknown. A node without quorum knows nothing.
 look_at_peer() {
   status=$(crm_mon --one-shot --output-as=xml 2> /dev/null)

@@ -160,8 +160,17 @@ report() {
   return 0
 }
 
+# pacemakerd kills a daemon that has not answered it for half a minute (pcmkd_subdaemons.c, check_next_subdaemon), which gets
+# the node fenced. So the agents of many resources must not produce CIB updates faster than the daemons apply them.
+# No agent inherits this priority (lib/services/services_linux.c, action_launch_child).
+prefer_daemons() {
+  # shellcheck disable=SC2046
+  renice --priority -15 $(pidof pacemakerd pacemaker-based pacemaker-attrd pacemaker-controld pacemaker-fenced pacemaker-execd pacemaker-schedulerd) > /dev/null 2>&1
+}
+
 case $1 in
   start)
+    prefer_daemons
     rm -f "$run"/attribute-* "$run"/worse-* "$run"/survey-*
     : > "$run/member"
     report ;;

@@ -34,7 +34,7 @@ record AgentBed(Path root) {
     bed.write("sys/class/net/eth0/carrier", "1\n");
     bed.write("calls", "");
     bed.clock(1000);
-    for (String tool : List.of("logger", "attrd_updater", "crm_node")) {
+    for (String tool : List.of("logger", "attrd_updater", "crm_node", "renice")) {
       bed.program(tool, "");
     }
     bed.program("crm_attribute", "case $* in *'--default no') echo no ;; esac");
