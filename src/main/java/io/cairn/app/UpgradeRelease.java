@@ -9,6 +9,7 @@ import io.cairn.cluster.ClusterFile;
 import io.cairn.contract.Context;
 import io.cairn.contract.Health;
 import io.cairn.engine.pacemaker.PacemakerOperations;
+import io.cairn.graph.GlusterMount;
 import io.cairn.graph.name.NodeName;
 import io.cairn.operate.Recovery;
 import io.cairn.operate.ReleaseUpgrade;
@@ -229,6 +230,12 @@ public record UpgradeRelease(Invocation invocation, String release, MoveChoices 
             () ->
                 Status.of(context).duringUpgrade().layers().stream()
                     .filter(state -> !state.node().equals(node) && state.health() != Health.OK)
+                    // a client misses that node's own brick if the installation has stopped it
+                    .filter(
+                        state ->
+                            !(state.isInUse()
+                                && context.cluster().layers().get(state.layer())
+                                    instanceof GlusterMount))
                     .map(
                         state ->
                             "%s on %s is %s"

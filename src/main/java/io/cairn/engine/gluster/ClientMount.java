@@ -36,12 +36,14 @@ record ClientMount(GlusterMount layer, Context context) {
 
   static List<Probe> probes(GlusterMount layer) {
     String unit = unit(layer);
+    String connections =
+        Script.resource(ClientMount.class, "connections.sh").with("mount", layer.mount()).text();
     return List.of(
         Probe.file(Units.path(unit)),
         new Probe(
             name(layer),
-            "unit %s; printf '%%s %%s\\n' \"${active:-unknown}\" \"${enabled:-disabled}\"\n%s\n! is_dead || echo dead"
-                .formatted(unit, deadClient(layer)),
+            "unit %s; printf '%%s %%s\\n' \"${active:-unknown}\" \"${enabled:-disabled}\"\n%s\n! is_dead || echo dead\n%s"
+                .formatted(unit, deadClient(layer), connections),
             List.of(unit)));
   }
 
@@ -63,9 +65,11 @@ record ClientMount(GlusterMount layer, Context context) {
   }
 
   private boolean isDead(NodeFacts facts) {
-    return facts.reply(name(layer)).stream()
-        .flatMap(reply -> reply.out().lines())
-        .anyMatch("dead"::equals);
+    return reply(facts).contains("dead");
+  }
+
+  private List<String> reply(NodeFacts facts) {
+    return facts.reply(name(layer)).stream().flatMap(reply -> reply.out().lines()).toList();
   }
 
   private static String name(GlusterMount layer) {
@@ -285,8 +289,26 @@ record ClientMount(GlusterMount layer, Context context) {
           "the client of " + layer.mount() + " has died");
     }
     return mounted(layer, facts.get()).isPresent()
-        ? state(node, Health.OK, Activity.inUse("mounted"), layer.mount())
+        ? mountedState(node, reply(facts.get()))
         : state(node, Health.FAILED, Activity.idle("not mounted"), layer.mount());
+  }
+
+  private LayerState mountedState(NodeName node, List<String> reply) {
+    Activity mounted = Activity.inUse("mounted");
+    if (reply.contains("blocked")) {
+      return state(node, Health.FAILED, mounted, layer.mount() + " does not answer");
+    }
+    if (reply.contains("unreadable")) {
+      return state(node, Health.FAILED, mounted, layer.mount() + " cannot be read");
+    }
+    long lost = reply.stream().filter("connected = 0"::equals).count();
+    if (lost == 0) {
+      return state(node, Health.OK, mounted, layer.mount());
+    }
+    String detail = layer.mount() + " is not connected to " + lost + " of its bricks";
+    return reply.contains("up = 0") || volume().replica() == 1
+        ? state(node, Health.FAILED, mounted, detail + ", so files are unavailable")
+        : state(node, Health.DEGRADED, mounted, detail);
   }
 
   private LayerState state(NodeName node, Health health, Activity activity, String detail) {

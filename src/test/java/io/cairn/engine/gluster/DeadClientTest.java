@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The mount stays in the kernel's table when its FUSE client dies. */
 final class DeadClientTest {
@@ -32,13 +34,32 @@ final class DeadClientTest {
         .endsWith("umount --lazy -- /srv/www", "systemctl restart -- cairn-gluster-www.service");
   }
 
-  @Test
-  void liveClientIsLeftAloneAndItsMountIsNotTouched(@TempDir Path root) throws IOException {
-    FakePrograms node = node(root, "/srv/www");
+  @ParameterizedTest
+  @CsvSource({"1, 1, OK", "0, 1, DEGRADED", "0, 0, FAILED", "'', '', FAILED"})
+  void liveClientIsJudgedByItsConnectionsAndLeftAlone(
+      String connected, String quorum, Health health, @TempDir Path root) throws IOException {
+    FakePrograms node =
+        node(root, "/srv/www").with("sh", "exec /bin/sh -c \"$2\" sh " + root + "$4");
+    if (!connected.isEmpty()) {
+      String graph = "srv/www/.meta/graphs/active/www-";
+      node.write(graph + "client-0/private", "connected = 1\n");
+      node.write(graph + "client-1/private", "connected = " + connected + "\n");
+      node.write(graph + "replicate-0/private", "up = " + quorum + "\n");
+    }
     ClientMount mount = survey(node);
-    assertThat(mount.states().getFirst().health()).isEqualTo(Health.OK);
+    assertThat(mount.states().getFirst().health()).isEqualTo(health);
     assertThat(Stack.ids(mount.steps())).doesNotContain("www/mount@web1");
     assertThat(node.calls()).noneMatch(call -> call.startsWith("stat "));
+  }
+
+  @Test
+  void readerThatCannotBeKilledIsNotWaitedFor(@TempDir Path root) throws IOException {
+    FakePrograms node =
+        node(root, "/srv/www")
+            .with(
+                "timeout",
+                "[ $2 != cat ] || exec /usr/bin/timeout 0.2 cat; while echo; do sleep 1; done");
+    assertThat(survey(node).states().getFirst().detail()).isEqualTo("/srv/www does not answer");
   }
 
   /** A node with one client process, for that mount point. */
