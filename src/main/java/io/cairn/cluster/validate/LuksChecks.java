@@ -68,26 +68,19 @@ record LuksChecks(Draft draft, DraftStack stack, Problems problems) {
     }
   }
 
-  /** With a key file, the system disk has to be protected anyway. */
   private void backup(String name, Value.Fields layer) {
     if (draft.file().fields("backup").isPresent()) {
-      layer
-          .word("unlock")
-          .filter(unlock -> !unlock.text().equals("key-file"))
-          .ifPresent(
-              unlock ->
-                  problems.add(
-                      problems
-                          .at(ProblemCode.LUKS_BACKUP, unlock.at())
-                          .saw(
-                              "'"
-                                  + name
-                                  + "' has a sealed key, but the backup password is a plain file on the system disk",
-                              "")
-                          .because(
-                              "The repository's credentials are there too, and the restore test of a VM writes its disk there.")
-                          .correct(
-                              "encrypt the system disks, or erase them before they leave your site")));
+      problems.add(
+          problems
+              .at(ProblemCode.LUKS_BACKUP, layer.spot("type"))
+              .saw(
+                  "'"
+                      + name
+                      + "' is encrypted, but the backup password is a plain file on the system disk",
+                  "")
+              .because(
+                  "The repository's credentials are there too, and the restore test of a VM writes its disk there.")
+              .correct("encrypt the system disks, or erase them before they leave your site"));
     }
   }
 
