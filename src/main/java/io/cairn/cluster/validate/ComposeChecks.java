@@ -110,11 +110,11 @@ record ComposeChecks(Draft draft, Map<String, ComposeFile> files, Problems probl
     problems.addEach(problem.saw(file.text() + ": " + used.place() + " is outside " + mount, ""));
   }
 
-  /** By convention, a program that only watches containers mounts the socket read-only. */
+  /** A read-only mount does not restrict the requests that pass through a socket. */
   private void socket(String name, ComposeFile project) {
     Value.Word file = fileOf(name);
     project.nodePaths().stream()
-        .filter(used -> SOCKETS.contains(used.path()) && used.isWritable())
+        .filter(used -> SOCKETS.contains(used.path()))
         .findFirst()
         .ifPresent(
             used ->
@@ -123,7 +123,9 @@ record ComposeChecks(Draft draft, Map<String, ComposeFile> files, Problems probl
                         .at(ProblemCode.COMPOSE_OWN_CONTAINERS, file.at())
                         .saw(file.text() + ": " + used.place() + " mounts Docker's socket", "")
                         .because(
-                            "Containers that the application creates are not monitored, get no published ports, and stay down after a failover.")));
+                            "Containers that the application creates are not monitored, get no published ports, and stay down after a failover.")
+                        .correct(
+                            "declare those containers in the Compose file; ':ro' does not prevent them. An application that only watches containers needs no change")));
   }
 
   private void address(String name, ComposeFile project) {
