@@ -1,15 +1,24 @@
 package io.cairn.engine.pacemaker;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.cairn.Golden;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
 import io.cairn.cluster.yaml.FileText;
+import io.cairn.contract.FencePeer;
+import io.cairn.contract.Stack;
+import io.cairn.engine.drbd.command.FencePeerHandlers;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Drbd;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.node.Fence;
 import io.cairn.graph.node.ProvisionedNode;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +58,23 @@ class CloudFenceTest {
       case ParseResult.Parsed(var file) -> file.cluster();
       case ParseResult.Rejected(var problems) -> throw new AssertionError(problems.toString());
     };
+  }
+
+  @Test
+  void fencePeerHandlerOfAGfs2PairWaitsForTheCloud() throws IOException {
+    Stack stack =
+        Stack.file(
+            Files.readString(Path.of("src/test/resources/cloud/a4-gfs2.yaml")),
+            Map.of(
+                new NodeName("drbd0"),
+                made("10.20.0.11", "first"),
+                new NodeName("drbd1"),
+                made("10.20.0.12", "second")));
+    var handlers = new FencePeerHandlers((Drbd) stack.layer("r0"), stack.context().cluster());
+    assertThat(handlers.with(Optional.empty()))
+        .hasValue(
+            "  handlers {\n    fence-peer \"/bin/sh %s r0 drbd0 drbd1 both 270\";\n  }\n"
+                .formatted(FencePeer.SCRIPT));
   }
 
   @Test
