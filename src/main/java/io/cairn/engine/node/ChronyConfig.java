@@ -79,7 +79,7 @@ final class ChronyConfig {
   /** A tunnel between all nodes comes first: the sites may have no other route to each other. */
   private static Optional<IpAddress> address(Node node, Cluster cluster) {
     return cluster.tunnelsOn(node.name()).stream()
-        .filter(tunnel -> cluster.nodes().keySet().stream().allMatch(tunnel::isOn))
+        .filter(tunnel -> tunnel.isOnAll(cluster.nodes().keySet()))
         .findFirst()
         .flatMap(tunnel -> tunnel.addressOf(node))
         .or(() -> outsideOfPrivateNetwork(node, cluster))
@@ -89,9 +89,7 @@ final class ChronyConfig {
 
   /** The node's address in a network of all nodes, if some nodes lack its replication network. */
   private static Optional<IpAddress> outsideOfPrivateNetwork(Node node, Cluster cluster) {
-    Predicate<Network> isCommon =
-        network ->
-            network.devices().isEmpty() || network.devices().size() == cluster.nodes().size();
+    Predicate<Network> isCommon = network -> network.isOnAll(cluster.nodes().keySet());
     Collection<Network> networks = cluster.networks().values();
     boolean isPrivate =
         networks.stream()

@@ -5,6 +5,7 @@ import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.InterfaceName;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -66,6 +67,11 @@ public record Network(
   /** Whether that node has the network. */
   public boolean isOn(NodeName node) {
     return devices.isEmpty() || devices.containsKey(node);
+  }
+
+  /** Whether each of those nodes has the network. */
+  public boolean isOnAll(Collection<NodeName> nodes) {
+    return devices.isEmpty() || devices.keySet().containsAll(nodes);
   }
 
   /** The NIC or bond of a node that has the network. */

@@ -59,9 +59,7 @@ public record ReplicationLink(Cluster cluster, Drbd resource) {
   /** Whether the third node is outside the floating IP's network. */
   public boolean isRouted() {
     return resource.pair().isPresent()
-        && network()
-            .filter(network -> !cluster.nodesOf(resource).stream().allMatch(network::isOn))
-            .isPresent();
+        && network().filter(network -> !network.isOnAll(cluster.nodesOf(resource))).isPresent();
   }
 
   /** Whether only routers connect those two nodes. */
