@@ -129,6 +129,30 @@ prune_images() {
     grep --quiet --no-messages " $id\$" "$root/current/images" || docker rmi --force -- "$id" > /dev/null 2>&1 || :
   done
 }
+
+# dockerd syncs a layer's record but not its files, and reuses the layer unread, even if it belongs to no image and so cannot be
+# pruned (moby 26.1, layer/layer_store.go, distribution/xfer/download.go). What an interrupted fetch has added is suspect.
+layers() { grep --no-filename --no-messages . "$root"/docker/image/overlay2/layerdb/sha256/*/diff || :; }
+begin_fetch() {
+  if [ -e "$root/fetching" ]; then
+    discard_fetched
+    comm -13 <(sort -- "$root/fetching") <(layers | sort) >> "$root/suspect"
+    sync --file-system -- "$root"
+  fi
+  layers > "$root/fetching"
+  sync --file-system -- "$root"
+}
+discard_fetched() {
+  docker builder prune --all --force > /dev/null 2>&1 || :
+  prune_images
+}
+# "save" checks each layer against its digest (layer/ro_layer.go, TarStream), by way of a temporary copy.
+is_intact() { # ID
+  local used
+  [ -s "$root/suspect" ] && ! grep --quiet --no-messages " $1\$" "$root/current/images" || return 0
+  used=$(docker image inspect --format '{{.RootFS.Layers}}' -- "$1") || return
+  ! grep --quiet --fixed-strings --file="$root/suspect" <<< "$used" || (within_space docker save -- "$1" > /dev/null)
+}
 query() { jq --raw-output --arg project "$project" --arg mount "$mount" "${@:2}" @queries@"$1" "$incoming/config.json"; }
 
 # Makes the received files a version, while the former one keeps running.
@@ -139,13 +163,11 @@ prepare() { # SETTINGS READY
   refuse_conflicts
   privately 'Compose rejects the file' compose_in "$incoming/files" "$incoming" config --format json > "$incoming/config.json"
   systemctl --quiet is-active -- "$unit" || { [ -e "$root/current" ] && (start_unit); } || restart_with "$run/nothing"
-  # dockerd does not sync the layers that it unpacks, so a power cut may have damaged them
-  [ ! -e "$root/fetching" ] || prune_images
-  : > "$root/fetching"
-  sync --file-system -- "$root"
+  begin_fetch
   query images > "$incoming/wanted"
   while read -r service image how platform; do
     id=$(fetch_image "$service" "$image" "$how" "$platform" < /dev/null) || { prune_images; fail "$name is unchanged: there is no image for $service"; }
+    is_intact "$id" || { discard_fetched; fail "$name is unchanged: $image could not be verified after an interrupted download. Run cairn apply again"; }
     echo "$service $image $id"
   done < "$incoming/wanted" > "$incoming/images"
   # shellcheck disable=SC2046

@@ -54,6 +54,25 @@ class ComposeScriptTest {
     return output + "exit " + bash.waitFor();
   }
 
+  @ParameterizedTest
+  @CsvSource({"cut, saved exit 1", "old, exit 0", "running, exit 0"})
+  void onlyANewImageWithALayerOfAnInterruptedFetchIsVerified(String image, String verdict)
+      throws Exception {
+    assertThat(
+            run(
+                """
+                layer() { printf %s $1 | install -D /dev/stdin "$root/docker/image/overlay2/layerdb/sha256/$1/diff"; }
+                docker() { case $1 in image) echo "[old ${!#}]" ;; save) printf 'saved ' >&2; return 1 ;; esac; }
+                within_space() { "$@"; }
+                mkdir "$root/current"; echo web tag running > "$root/current/images"
+                layer old; begin_fetch; layer cut; layer running
+                begin_fetch; rm "$root/fetching"; begin_fetch
+                """
+                    + "is_intact "
+                    + image))
+        .isEqualTo(verdict);
+  }
+
   @Test
   void anUpdateAndItsRollbackLeaveTheApplicationsChangesAlone() throws Exception {
     assertThat(
