@@ -172,12 +172,12 @@ public enum TextRule {
       Readiness::isValid),
   READY_TIMEOUT(
       "a duration",
-      "a duration from 10s to 1h, as in 90s or 5m",
+      "from 10s to 1h, as in 90s or 5m",
       "[1-9][0-9]{0,3}(?: ?(?:s|m|min|h))?",
       text -> Readiness.parseTimeout(text).isPresent()),
   LONG_TIMEOUT(
       "a duration",
-      "a duration from 10s to 12h, as in 90s or 30m",
+      "from 10s to 12h, as in 90s or 30m",
       "[1-9][0-9]{0,4}(?: ?(?:s|m|min|h))?",
       text -> Timeouts.parse(text).isPresent()),
   PORT("a port", "a number from 1 to 65535", Patterns.PORT, _ -> true),
