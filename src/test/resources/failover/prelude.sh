@@ -19,6 +19,7 @@ for name in corosync-cmapctl corosync-qdevice-tool corosync-quorumtool; do alias
 # a file is recent until the model removes it
 find() { [ ! -e "$1" ] || echo "$1"; }
 flock() { case $1 in */fence-peer.lock) shift; tool "$@" ;; esac; }
+env() { tool "$@"; }
 pidof() { echo 9; }
 timeout() { shift; tool "$@"; }
 export OCF_RESKEY_resource=r0 OCF_RESKEY_CRM_meta_interval=5000

@@ -66,7 +66,7 @@ public record Shutdown(Context context) {
 
   private static Step stopPacemaker(NodeName node) {
     return step("pacemaker", "stop", node, "Stop Pacemaker and its resources")
-        .runs(Command.script(KillReport.around("systemctl stop -- pacemaker.service")))
+        .runs(Command.script(KillReport.around("systemctl stop -- pacemaker.service") + " || exit"))
         .build();
   }
 

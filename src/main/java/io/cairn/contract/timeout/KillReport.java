@@ -20,7 +20,7 @@ public final class KillReport {
 
   private KillReport() {}
 
-  /** Shell that runs the command, and fails if the command does. */
+  /** An AND list that fails if the command does, which {@code set -e} alone ignores. */
   public static String around(String command) {
     return """
         stop_began=$(date +%%s.%%6N)
@@ -31,6 +31,6 @@ public final class KillReport {
         .formatted(
             command,
             KILLS,
-            StepWarning.shell("a shutdown exceeded its stop-timeout, and was not clean: $line"));
+            StepWarning.shell("a unit exceeded its time limit during this step, and was killed: $line"));
   }
 }

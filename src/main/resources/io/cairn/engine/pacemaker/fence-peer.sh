@@ -58,14 +58,16 @@ peer_knows_its_ban() {
 
 # The absent peer's CIB lacks the ban, and must lose when the peer returns: the higher admin_epoch wins (Pacemaker
 # Explained, "CIB Properties"). The peer may have raised its own earlier, so this follows the clock, as 'cairn failover' does.
-# Pacemaker saves it with the next change, which is the ban.
-outrank_peer() {
-  epoch=$(cibadmin --query --xpath /cib --no-children 2> /dev/null) || return 1
+# Pacemaker saves it with the next change, which is the ban. It rejects a lower epoch, so both calls are in one turn, and env
+# bypasses the function.
+outrank_peer() (
+  flock 6
+  epoch=$(env cibadmin --query --xpath /cib --no-children 2> /dev/null) || exit 1
   epoch=${epoch#*' admin_epoch="'}
   epoch=${epoch%%[!0-9]*}
   clock=$((($(date +%s) - 1700000000) % 2000000000))
-  cibadmin --modify --xml-text "<cib admin_epoch=\"$((clock > epoch ? clock : epoch + 1))\"/>" > /dev/null 2>&1
-}
+  env cibadmin --modify --xml-text "<cib admin_epoch=\"$((clock > epoch ? clock : epoch + 1))\"/>" > /dev/null 2>&1
+) 6> "$run/fence-peer.lock"
 
 # Whether this primary is alone, and has the witness's first vote since the split: see has_kept_witness. The peer then cannot
 # take over, even before it is fenced. Pacemaker 3 prints the policy "suicide" as "fence".

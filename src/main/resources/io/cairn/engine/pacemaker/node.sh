@@ -182,7 +182,7 @@ case $1 in
   monitor)
     [ -e "$run/member" ] || exit 7
     # a probe follows each restart of Pacemaker, which forgets the attributes
-    [ "${OCF_RESKEY_CRM_meta_interval:-0}" != 0 ] || rm -f "$run"/attribute-*
+    [ "${OCF_RESKEY_CRM_meta_interval:-0}" != 0 ] || { prefer_daemons; rm -f "$run"/attribute-*; }
     report ;;
   report) [ ! -e "$run/member" ] || report ;;
   lift-bans) for resource in $resources; do lift_ban_if_in_sync || true; done ;;

@@ -66,7 +66,7 @@ lift_ban_if_in_sync() {
 }
 
 # Sets $proof. The proof "connected" needs a node agent that withdraws it, so it expires while no monitor runs, as in the
-# cluster's maintenance mode. The limit is the monitor's timeout.
+# cluster's maintenance mode. The limit is the monitor's shortest timeout.
 read_proof() {
   proof='' monitored=''
   [ ! -e "$run/current-$resource" ] || read -r proof < "$run/current-$resource"

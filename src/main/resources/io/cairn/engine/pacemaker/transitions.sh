@@ -23,13 +23,16 @@ read_transition() { # UNIT
 }
 
 # The seconds by which Pacemaker's timeout, which an administrator may have raised, exceeds the sum of all limits (StackLimits).
+# The capped units share them.
 read_spare_time() {
   allowed=$((${OCF_RESKEY_CRM_meta_timeout:-0} / 1000))
-  spare_start=$((allowed - 600)) spare_stop=$((allowed - 300))
+  spare_start=$((allowed - 600)) spare_stop=$((allowed - 300)) sharers=0
   for each in $(layer_units); do
     read_limits "$each"
     spare_start=$((spare_start - ${start_limit:-0} - ${answer_limit:-0})) spare_stop=$((spare_stop - ${stop_limit:-0}))
+    [ -z "$capped" ] || sharers=$((sharers + 1))
   done
+  [ $sharers = 0 ] || spare_start=$((spare_start / sharers)) spare_stop=$((spare_stop / sharers))
 }
 
 # Succeeds while the unit starts or stops within its limit. Past a workload's limit, it sets $overdue to that limit.

@@ -89,7 +89,7 @@ class SlowUnitsTest {
 
   /** Two services have 900 s each, and the storage 300 s. */
   @ParameterizedTest
-  @CsvSource({"2100, 900", "2500, 1300"})
+  @CsvSource({"2100, 900", "2500, 1100"})
   void aCapGrowsOnlyByTheTimeThatNoOtherServiceNeeds(int timeout, int cap) throws Exception {
     node.write("etc/systemd/system/cairn-r0.target", "Wants=db.service\nWants=app.service\n");
     node.write(
