@@ -2,7 +2,7 @@
 # sh fence-peer.sh RESOURCE NODE NODE [both [SECONDS]]
 # DRBD's fence-peer handler (drbd.conf-8.4(5)): run when a primary loses its peer, and before a promotion without the peer.
 # Nothing is written until it exits with 4 or 7: then the peer cannot take over with its older replica.
-# shellcheck disable=SC2154
+# shellcheck disable=SC2154,SC2317
 resource=$1 first_node=$2 use=${4:-one} head_start=${5:-45}
 # 5: the peer is assumed dead, as with manual failover
 [ -e /var/lib/cairn/pacemaker/decides ] || exit 5
