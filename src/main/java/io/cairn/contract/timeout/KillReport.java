@@ -31,6 +31,7 @@ public final class KillReport {
         .formatted(
             command,
             KILLS,
-            StepWarning.shell("a unit exceeded its time limit during this step, and was killed: $line"));
+            StepWarning.shell(
+                "a unit exceeded its time limit during this step, and was killed: $line"));
   }
 }

@@ -3,6 +3,7 @@ package io.cairn.engine.pacemaker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -127,10 +128,13 @@ class SlowUnitsTest {
     node.clock(1000);
     node.program(
         "sleep",
-        "read -r up _ < proc/uptime; echo $((${up%.*} + 100)).00 > proc/next; mv proc/next proc/uptime");
+        "[ -e supervisor ] || echo $PPID > supervisor; read -r up _ < proc/uptime; echo $((${up%.*} + 100)).00 > proc/next; mv proc/next proc/uptime");
 
     assertThat(node.run("stack.sh", "stop")).isEqualTo(137);
 
+    // the supervisor outlives the agent, and would write into the directory during its removal
+    ProcessHandle.of(Long.parseLong(Files.readString(node.root().resolve("supervisor")).strip()))
+        .ifPresent(supervisor -> supervisor.onExit().join());
     return node.calls();
   }
 }
