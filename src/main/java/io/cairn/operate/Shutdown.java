@@ -67,6 +67,11 @@ public record Shutdown(Context context) {
   private static Step stopPacemaker(NodeName node) {
     return step("pacemaker", "stop", node, "Stop Pacemaker and its resources")
         .runs(Command.script(KillReport.around("systemctl stop -- pacemaker.service") + " || exit"))
+        // systemd gives up after 30 minutes, without a kill or an error (pacemaker.service,
+        // TimeoutStopSec= and SendSIGKILL=)
+        .runs(
+            Command.script(
+                "! pidof -q pacemakerd || { echo 'Pacemaker is still stopping its resources' >&2; exit 1; }"))
         .build();
   }
 
