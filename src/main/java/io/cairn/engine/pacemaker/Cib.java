@@ -147,7 +147,7 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
                         id,
                         "monitor",
                         members.cluster().policy().monitorInterval().toSeconds() + "s",
-                        "120s"),
+                        monitorTimeout()),
                     CibElement.operation(
                         id,
                         "start",
@@ -162,9 +162,16 @@ record Cib(Members members, OperationTimeouts limits, OmittedResources omitted) 
     return limits.limit(id(resource), "stop", StackLimits.of(resource, members.cluster()).stop());
   }
 
+  /**
+   * The monitors of all resources share a node's CPU, and the node agent can update the CIB three
+   * times for each. A timeout would restart a healthy stack; the stack agent finds hangs itself.
+   */
+  private String monitorTimeout() {
+    return Math.max(120, 20 * members.resources().size()) + "s";
+  }
+
   private CibElement nodeAgent() {
-    // a report can update the CIB three times for each resource
-    String report = Math.max(120, 20 * members.resources().size()) + "s";
+    String report = monitorTimeout();
     return CibElement.of("clone", "id", NODE_CLONE)
         .with(
             CibElement.set(
