@@ -89,12 +89,14 @@ is_writable() {
   sync -- "$where"
 }
 
-# Less than two of PostgreSQL's WAL segments, or no inode. Btrfs counts no inodes.
+# Less than two of PostgreSQL's WAL segments, or half of a smaller file system; or no inode. Btrfs counts no inodes.
 is_full() {
   for each in $mounts; do
     # shellcheck disable=SC2046
-    set -- $(stat --file-system --format='%a %S %d %c' -- "$(systemctl show --property=Where --value -- "$each")")
-    if [ $# = 4 ] && { [ $(($1 * $2)) -lt 33554432 ] || { [ "$4" != 0 ] && [ "$3" -lt 16 ]; }; }; then return 0; fi
+    set -- $(stat --file-system --format='%a %S %d %c %b' -- "$(systemctl show --property=Where --value -- "$each")")
+    [ $# = 5 ] || continue
+    if [ $(($1 * $2)) -lt 33554432 ] && [ $((2 * $1)) -lt "$5" ]; then return 0; fi
+    if [ "$4" != 0 ] && [ "$3" -lt 16 ]; then return 0; fi
   done
   return 1
 }
@@ -208,7 +210,9 @@ judge_check() {
   since=$begun
   if [ -s "$run/silent-$unit" ]; then read -r since < "$run/silent-$unit"; else echo "$since" > "$run/silent-$unit"; fi
   read_patience
-  if [ $((now - since)) -ge "$tolerance" ] && { [ "$tolerance" = 0 ] || [ $((now - since)) -ge 300 ] || ! is_starved; }; then
+  # a floating IP has no tolerance for being absent, but a check that has not ended does not show that
+  [ "$result:$tolerance" != late:0 ] || tolerance=60
+  if [ $((now - since)) -ge "$tolerance" ] && { [ $((now - since)) -ge 300 ] || ! is_starved; }; then
     : > "$run/hung-$unit"
     fail silent "has not answered for $((now - since)) s${reason:+: $reason}"
   else

@@ -46,7 +46,7 @@ class StackAgentTest {
     node.program("crm_failcount", "echo 2");
     node.program("ask", "");
     node.program("sync", "");
-    node.program("stat", "echo 100000 4096 1000 2000");
+    node.program("stat", "echo 100000 4096 1000 2000 200000");
   }
 
   private void service(String state, int restarts) throws IOException {
@@ -96,6 +96,39 @@ class StackAgentTest {
     assertThat(monitorAt(1300)).isZero();
     assertThat(node.calls()).doesNotContain(RESTART);
     assertThat(monitorAt(1310)).isZero();
+    assertThat(node.calls()).contains(RESTART);
+  }
+
+  /** As for a floating IP. */
+  private void withoutTolerance() throws IOException {
+    Path settings = folder.resolve("usr/local/lib/cairn/cluster.sh");
+    Files.writeString(settings, Files.readString(settings).replace("tolerance=30", "tolerance=0"));
+  }
+
+  @Test
+  void aCheckWithoutToleranceCountsAtOnceEvenOnASaturatedNode() throws Exception {
+    withoutTolerance();
+    node.write("proc/pressure/cpu", pressure(80));
+    node.program("ask", "exit 1");
+    assertThat(monitorAt(1000)).isZero();
+    assertThat(node.calls()).contains(RESTART);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 60", "80, 300"})
+  void aCheckWithoutToleranceHasTimeToEnd(int percent, int seconds) throws Exception {
+    withoutTolerance();
+    node.write("proc/pressure/cpu", pressure(percent));
+    // the check of an earlier monitor still runs, and each wait for it takes 20 s
+    node.write("run/cairn/pacemaker/checker-db.service", ProcessHandle.current().pid() + "\n");
+    node.write("run/cairn/pacemaker/reason-db.service", "");
+    node.write("etc/systemd/system/cairn-r0.target", "Wants=db.service\n");
+    node.program("sleep", "IFS=. read -r now _ < proc/uptime; echo $((now + 20)).00 > proc/uptime");
+
+    assertThat(monitorAt(1000)).isZero();
+    assertThat(monitorAt(1000 + seconds - 21)).isZero();
+    assertThat(node.calls()).doesNotContain(RESTART);
+    assertThat(monitorAt(1000 + seconds)).isZero();
     assertThat(node.calls()).contains(RESTART);
   }
 
@@ -227,13 +260,22 @@ class StackAgentTest {
   @Test
   void aFullFileSystemMovesNothingAndTheServiceReturnsWithSpace() throws Exception {
     service("failed", 0);
-    node.program("stat", "echo 0 4096 1000 2000");
+    node.program("stat", "echo 0 4096 1000 2000 200000");
     assertThat(monitorAt(1000)).isZero();
     assertThat(monitorAt(1010)).isZero();
     assertThat(node.calls()).containsOnlyOnce(RESTART);
-    node.program("stat", "echo 100000 4096 1000 2000");
+    node.program("stat", "echo 100000 4096 1000 2000 200000");
     assertThat(monitorAt(1020)).isZero();
     assertThat(node.calls()).containsOnlyOnce(RESTART);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3000, 1", "1000, 0"})
+  void aSmallFileSystemIsFullOnlyBelowHalfOfItsSize(int freeBlocks, int status) throws Exception {
+    service("failed", 0);
+    node.program("stat", "echo " + freeBlocks + " 4096 1000 2000 4000");
+    assertThat(monitorAt(1000)).isZero();
+    assertThat(monitorAt(1010)).isEqualTo(status);
   }
 
   @Test
