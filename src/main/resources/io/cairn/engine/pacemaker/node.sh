@@ -14,10 +14,10 @@
 
 say() { logger --tag cairn-node --priority "daemon.$1" "$resource: $2"; }
 
+is_published() { [ -e "$run/attribute-$1" ] && read -r known < "$run/attribute-$1" && [ "$known" = "$2" ]; } # NAME VALUE
+
 publish() { # NAME VALUE; fails if the value is unchanged
-  known=''
-  [ ! -e "$run/attribute-$1" ] || read -r known < "$run/attribute-$1"
-  [ "$known" != "$2" ] && attrd_updater --name "$1" --update "$2" && echo "$2" > "$run/attribute-$1"
+  ! is_published "$1" "$2" && attrd_updater --name "$1" --update "$2" && echo "$2" > "$run/attribute-$1"
 }
 
 record_proof() {
@@ -137,17 +137,41 @@ offer_failback() {
   fi
 }
 
+# The shell reads a byte at a time, so a pass over /proc/drbd for each resource would grow with the square of their number.
+list_in_sync() {
+  in_sync=''
+  [ ! -e /proc/drbd ] || while read -r key rest; do
+    case $rest in 'cs:Connected '*' ds:UpToDate/UpToDate '*) in_sync="$in_sync|$key$rest" ;; esac
+  done < /proc/drbd
+}
+
+# Whether report_replica would have changed nothing at the time of list_in_sync. No ban, proof or replica attribute is
+# ever written from that list, which may be seconds old.
+is_reported_in_sync() {
+  read_config
+  case $in_sync in *"|$minor:"*) ;; *) return 1 ;; esac
+  state=${in_sync#*"|$minor:"} replica=uptodate
+  state=${state%%|*}
+  read_proof
+  [ "$proof" = connected ] && is_published "cairn-replica-$resource" uptodate
+}
+
+report_replica() {
+  read_state
+  ban_stale_peer
+  outdate_if_banned
+  judge_replica
+  record_proof
+  publish "cairn-replica-$resource" "$replica"
+}
+
 # Never fails: the attributes are the result.
 report() {
   ping_all
+  list_in_sync
   for resource in $resources; do
     [ -e "/etc/drbd.d/$resource.res" ] || continue
-    read_state
-    ban_stale_peer
-    outdate_if_banned
-    judge_replica
-    record_proof
-    publish "cairn-replica-$resource" "$replica"
+    is_reported_in_sync || report_replica
     lift_ban_if_in_sync
     rate_trouble
     publish "cairn-trouble-$resource" $trouble

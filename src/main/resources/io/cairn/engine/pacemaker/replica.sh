@@ -7,16 +7,22 @@ bans=/var/lib/cairn/pacemaker/behind
 [ -d $run ] || install -d -m 700 $run
 read -r self < /proc/sys/kernel/hostname
 
-# Sets $peer, and $state to the line of /proc/drbd (cs:... ro:HERE/PEER ds:HERE/PEER); empty while the resource is down.
-read_state() {
-  state='' minor='' peer='' suspended=''
-  [ -e "/etc/drbd.d/$resource.res" ] && [ -e /proc/drbd ] || return 0
+# Sets $minor and $peer.
+read_config() {
+  minor='' peer=''
   while read -r key first rest; do
     case $key in
       device) [ -n "$minor" ] || { minor=${rest##*minor }; minor=${minor%;}; } ;;
       on) [ "$first" = "$self" ] || peer=$first ;;
     esac
   done < "/etc/drbd.d/$resource.res"
+}
+
+# Sets $peer, and $state to the line of /proc/drbd (cs:... ro:HERE/PEER ds:HERE/PEER); empty while the resource is down.
+read_state() {
+  state='' suspended='' minor='' peer=''
+  [ -e "/etc/drbd.d/$resource.res" ] && [ -e /proc/drbd ] || return 0
+  read_config
   while read -r key rest; do
     [ "$key" != "$minor:" ] || state=$rest
     # the flags follow the protocol letter (DRBD User's Guide 8.4, "Status information in /proc/drbd")
@@ -55,9 +61,10 @@ lift_ban() {
 }
 
 # The two files save a query in each monitor. The first is missing or empty if its file system was full, and missing if a
-# returning node's CIB has brought an old ban back.
+# returning node's CIB has brought an old ban back. The second is read once for all resources.
 lift_ban_if_in_sync() {
-  [ -e "$bans/$resource" ] || grep -qsF "name=\"cairn-behind-$resource\"" /var/lib/pacemaker/cib/cib.xml || return 0
+  : "${saved_bans=$(grep -sF 'name="cairn-behind-' /var/lib/pacemaker/cib/cib.xml)}"
+  case $saved_bans in *"name=\"cairn-behind-$resource\""*) ;; *) [ -e "$bans/$resource" ] || return 0 ;; esac
   (
     flock --nonblock 7 || exit 0
     read_state

@@ -61,6 +61,28 @@ class ReplicaTest {
   }
 
   @Test
+  void ofSeveralReplicasOnlyTheOneThatChangesIsReportedAgain() throws Exception {
+    node.write(
+        "usr/local/lib/cairn/cluster.sh",
+        "resources='r0 r1' ping_addresses=''; client_networks() { interfaces='' addresses=''; }");
+    node.write("etc/drbd.d/r1.res", "  on a {\n    device /dev/drbd17 minor 17;\n  on b {\n");
+    node.write("proc/drbd", " 7: %s\n17: %s\n".formatted(IN_SYNC, IN_SYNC));
+    node.run("node.sh", "start");
+    node.calls();
+    node.program("grep", "exit 1");
+
+    String diskless = IN_SYNC.replace("ds:UpToDate", "ds:Diskless");
+    node.write("proc/drbd", " 7: %s\n17: %s\n".formatted(diskless, IN_SYNC));
+    node.run("node.sh", "monitor");
+
+    // the grep reads the saved bans
+    assertThat(node.calls())
+        .satisfiesExactly(
+            call -> assertThat(call).endsWith("--name cairn-replica-r0 --update unusable"),
+            call -> assertThat(call).startsWith("grep "));
+  }
+
+  @Test
   void aStandbyThatSawItsPeerDieIsPromoted() throws Exception {
     node.drbd(IN_SYNC);
     node.run("node.sh", "start");
