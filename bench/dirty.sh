@@ -20,7 +20,7 @@ layers:
 backup: { to: /mnt }
 lab: { disks: { data: 1G } }
 END
-on() { ssh -n -F "$labs/bench-dirty/ssh_config" "$@"; }
+on() { timeout 600 ssh -n -F "$labs/bench-dirty/ssh_config" "$@"; }
 
 # The flush of 64 MiB takes 16 s.
 dirty() { on "$1" "sync; dd if=/dev/zero of=/srv/data/file bs=1M count=$2 conv=notrunc status=none"; } # NODE MIB

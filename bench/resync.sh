@@ -19,7 +19,7 @@ layers:
   r0:   { type: drbd, over: disk, prefer: n1 }
 lab: { disks: { data: 32G } }
 END
-on() { ssh -n -F "$labs/bench-resync/ssh_config" "$@"; }
+on() { timeout 600 ssh -n -F "$labs/bench-resync/ssh_config" "$@"; }
 
 # Emulated nodes cannot fill 1 Gbit/s or a hard disk of 120 MiB/s. So both, and the rates that Cairn has chosen, are divided by 30.
 scale_rates() {
