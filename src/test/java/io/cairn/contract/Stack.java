@@ -289,6 +289,12 @@ public final class Stack {
       return this;
     }
 
+    /** A mount as the survey lists it while statfs blocks. */
+    public NodeFactsBuilder mountWithoutSizes(String target) {
+      mounts.add(new Mounts.Mount(target, "/dev/vda1", "ext4", List.of("rw"), 0, 0));
+      return this;
+    }
+
     /** Something mounted, with that much room left of 1000 MiB. */
     public NodeFactsBuilder mountWithFree(String target, String options, long mebibytes) {
       mounts.add(

@@ -25,6 +25,11 @@ public record Mounts(List<Mount> all) {
     public Mount {
       options = List.copyOf(options);
     }
+
+    /** False for all mounts while statfs blocks on one, such as that of a dead file server. */
+    public boolean hasSizes() {
+      return totalBytes > 0;
+    }
   }
 
   /** The topmost mount at exactly that path. */

@@ -164,7 +164,7 @@ final class NodeRules {
           .filter(m -> m.options().contains("ro"))
           .ifPresent(_ -> findings.add(readOnly(node, path)));
       mount
-          .filter(m -> free(m).compareTo(least) < 0)
+          .filter(m -> m.hasSizes() && free(m).compareTo(least) < 0)
           .ifPresent(m -> findings.add(full(node, path, m, least)));
     }
     return findings;

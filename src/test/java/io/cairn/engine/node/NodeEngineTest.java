@@ -438,6 +438,13 @@ class NodeEngineTest {
   }
 
   @Test
+  void aFileSystemOfUnknownSizeIsNotFull() {
+    Stack stack = built();
+    stack.node("n1").mountWithoutSizes("/");
+    assertThat(findings(stack)).isEmpty();
+  }
+
+  @Test
   void anUnknownHostsFileIsNotWritten() {
     Stack stack = built();
     stack.node("n1").reply("file:/etc/hosts", new Reply(1, "", "Input/output error"));

@@ -71,8 +71,7 @@ public record FilterPlanner(
     return mounts
         .at("/boot")
         .or(() -> mounts.at("/"))
-        .filter(
-            boot -> boot.totalBytes() > 0 && boot.totalBytes() - boot.usedBytes() < needed.bytes())
+        .filter(boot -> boot.hasSizes() && boot.totalBytes() - boot.usedBytes() < needed.bytes())
         .filter(_ -> isSystemOnLvm(facts.node()) && !steps().isEmpty())
         .map(
             boot ->
