@@ -72,7 +72,7 @@ record ClusterTree(ObjectNode root) {
         tree -> {
           tree.put("failover", failover.name().toLowerCase(Locale.ROOT));
           if (failover == Failover.MANUAL) {
-            tree.remove(List.of("witness", "failback", "node-timeout"));
+            tree.remove(List.of("witness", "failback", "node-timeout", "monitor-interval"));
           } else if (tree.findValue("fence") == null) {
             tree.path("nodes")
                 .propertyStream()

@@ -55,6 +55,7 @@ final class OmissionTest {
           ups: { node: db1 }
           failback: true
           node-timeout: 5s
+          monitor-interval: 20s
           """,
           "vps/with-snapshots",
           """
