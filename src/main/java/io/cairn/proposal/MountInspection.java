@@ -87,13 +87,13 @@ public record MountInspection(String mount, NodeFacts facts) {
             + inspection("with_commands=0 named=''"));
   }
 
-  /** Defines the shell function {@code links_to_mount}, for {@code $mount}. */
+  /** Defines the shell function {@code links_to_mounts}, for {@code $mounts}. */
   public static String linkSearch() {
     return script("data-names.sh");
   }
 
   private static String jobs(String mount) {
-    return "mount=" + Shell.quote(mount) + "\n" + script("find-jobs.sh");
+    return "mount=%1$s mounts=%1$s\n".formatted(Shell.quote(mount)) + script("find-jobs.sh");
   }
 
   private static String inspection(String inputs) {
@@ -102,6 +102,7 @@ public record MountInspection(String mount, NodeFacts facts) {
         + DataSurvey.functions()
         + linkSearch()
         + script("idle-users.sh")
+        + script("inspect-users.sh")
         + script("inspect-mount.sh");
   }
 

@@ -7,30 +7,20 @@ import io.cairn.contract.step.Command;
 import io.cairn.contract.step.Guard;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.DeclaredResources;
-import io.cairn.engine.drbd.state.DrbdPaths;
-import io.cairn.engine.drbd.state.MinorPortAllocation;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.FileSystem;
-import io.cairn.graph.Service;
 import io.cairn.graph.name.DevicePath;
-import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
-import io.cairn.graph.policy.Failover;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/**
- * The layers that the key {@code protect} refers to.
- *
- * @param source the server that has the data
- */
+/** A file system that is put under DRBD in place. */
 record ProtectedStack(
-    Cluster cluster, Drbd resource, NodeName source, MetadataPlace place, FileSystem fileSystem) {
+    Cluster cluster, Drbd resource, NodeName source, MetadataPlace place, FileSystem fileSystem)
+    implements Protection {
   static final String PLAIN =
       "only two nodes, 'failover: manual', and this resource with its volumes, file system and services";
 
@@ -57,15 +47,9 @@ record ProtectedStack(
         : Optional.empty();
   }
 
-  LayerName name() {
-    return resource.name();
-  }
-
-  NodeName peer() {
-    return cluster.nodesOf(resource).stream()
-        .filter(node -> !node.equals(source))
-        .findFirst()
-        .orElseThrow();
+  @Override
+  public List<FileSystem> fileSystems() {
+    return List.of(fileSystem);
   }
 
   /** Empty unless the source's volume is a layer. */
@@ -85,11 +69,6 @@ record ProtectedStack(
     return SnapshotTags.cluster(cluster.name());
   }
 
-  /** The directory on the source with the former settings, and the markers of the stages. */
-  String record() {
-    return DrbdPaths.protection(name());
-  }
-
   String fstabPrefix() {
     return "# protected by Cairn as " + name() + ": ";
   }
@@ -97,17 +76,6 @@ record ProtectedStack(
   /** A shell condition: the fstab line is commented out. */
   String isRetired() {
     return "grep -q -F " + Shell.quote(fstabPrefix()) + " /etc/fstab";
-  }
-
-  List<Service> services() {
-    return cluster.above(fileSystem).stream()
-        .filter(Service.class::isInstance)
-        .map(Service.class::cast)
-        .toList();
-  }
-
-  ResourceView view(Context context) {
-    return ResourceView.of(resource, context, MinorPortAllocation.in(context));
   }
 
   /** Whether DRBD has dropped the source's disk, as it does after an I/O error. */
@@ -121,26 +89,16 @@ record ProtectedStack(
 
   /** Whether the file declares {@link #PLAIN}: all that the switch and its reversal handle. */
   boolean isPlain() {
-    return cluster.nodes().size() == 2
-        && cluster.failover() == Failover.MANUAL
-        && Stream.of(cluster.backup(), cluster.firewall(), cluster.notifications(), cluster.ups())
-            .allMatch(Optional::isEmpty)
+    return hasOnlyStorageAndServices()
         && appended()
             .map(it -> cluster.layer(it.group()).isExisting() && it.volume().cache().isEmpty())
-            .orElseGet(() -> cluster.bottomUpOn(source).equals(cluster.upFrom(resource)))
-        && fileSystem.snapshots().isEmpty()
-        && cluster.layers().values().stream()
-            .allMatch(
-                layer ->
-                    cluster.upFrom(layer).contains(fileSystem)
-                        || (layer instanceof Service service && services().contains(service)));
+            .orElseGet(() -> cluster.bottomUpOn(source).equals(cluster.upFrom(resource)));
   }
 
-  /** Defines the functions of functions.sh for the rest of a step. */
+  /** Defines the functions of services.sh and functions.sh for the rest of a step. */
   Command functions() {
     return Command.script(
-        Script.of(
-                    "disk=@disk@ format=@format@ mount=@mount@ options=@options@\nrecord=@record@ resource=@resource@ retired=@retired@ services=@services@\n")
+        Script.of("disk=@disk@ format=@format@ mount=@mount@ options=@options@ retired=@retired@\n")
                 .with("disk", disk())
                 .with("format", fileSystem.format().word())
                 .with("mount", mount())
@@ -150,13 +108,9 @@ record ProtectedStack(
                         ? "defaults"
                         : String.join(",", fileSystem.options()))
                 .with("retired", fstabPrefix())
-                .with("record", record())
-                .with("resource", name())
-                .with(
-                    "services",
-                    services().stream().map(Service::unit).collect(Collectors.joining(" ")))
                 .text()
-            + script("functions.sh").text());
+            + serviceFunctions()
+            + Protection.script("functions.sh").text());
   }
 
   /** The volume has the file system with which the protection began. */
@@ -165,13 +119,5 @@ record ProtectedStack(
         disk() + " holds the recorded file system",
         "read -r uuid < %s/uuid\n[ \"$(blkid --probe --usages filesystem --match-tag UUID --output value -- %s)\" = \"$uuid\" ]"
             .formatted(record(), disk()));
-  }
-
-  static Script script(String name) {
-    return Script.resource(ProtectedStack.class, name).withoutFinalNewline();
-  }
-
-  static String shell(List<Command> commands) {
-    return commands.stream().map(Command::toShell).collect(Collectors.joining("\n"));
   }
 }

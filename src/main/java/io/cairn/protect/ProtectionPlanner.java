@@ -117,7 +117,7 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
             Command.script(
                 """
             write_record
-            replace "$record/links" links_to_mount
+            replace "$record/links" links_to_mounts
             require_mount
             replace "%s.d/protect-$resource.conf" printf '[Unit]\\nConditionPathExists=%%s\\n' "$record/switched"
             systemctl daemon-reload"""
@@ -187,14 +187,13 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
     List<Command> takeDown = new ArrayList<>(DrbdCommands.takeDown(stack.name()));
     takeDown.add(DrbdCommands.unmark(stack.name()));
     String script =
-        ProtectedStack.script("switch.sh")
-            .withShell("takeDown", ProtectedStack.shell(takeDown))
+        Protection.script("switch.sh")
+            .withShell("takeDown", Protection.shell(takeDown))
             .with("usable", Metadata.left(stack.resource(), fullSize()).bytes())
             .with("label", mount.label())
-            .withShell("createMetadata", ProtectedStack.shell(metadata.commands()))
-            .withShell("promote", ProtectedStack.shell(promote.commands()))
-            .withShell(
-                "writeUnits", "(\n" + ProtectedStack.shell(units(mount, registrations)) + "\n)")
+            .withShell("createMetadata", Protection.shell(metadata.commands()))
+            .withShell("promote", Protection.shell(promote.commands()))
+            .withShell("writeUnits", "(\n" + Protection.shell(units(mount, registrations)) + "\n)")
             .withShell(
                 "units",
                 Shell.join(List.of(Units.mount(stack.mount()), Units.target(stack.name()))))

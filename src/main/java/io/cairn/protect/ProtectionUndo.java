@@ -134,7 +134,9 @@ public record ProtectionUndo(Context context) {
   private Step.Builder begin() {
     return onSource("begin-undo")
         .says("Check that only the services use " + stack().mount(), "it must be unmounted")
-        .runs(stack().functions(), Command.script("! is_retired || refuse_other_users"));
+        .runs(
+            stack().functions(),
+            Command.script("! is_retired || ! is_mounted || refuse_other_users"));
   }
 
   private Step.Builder onSource(String verb) {
@@ -183,13 +185,13 @@ public record ProtectionUndo(Context context) {
         .runs(
             stack.functions(),
             Command.script(
-                ProtectedStack.script("switch-back.sh")
+                Protection.script("switch-back.sh")
                     .withShell(
                         "wipeInternalMetadata",
                         stack.place().extendedSize().isPresent()
                             ? "wipefs --quiet --all --types drbd -- \"$disk\""
                             : ":")
-                    .withShell("removeResource", ProtectedStack.shell(removal(stack.source())))
+                    .withShell("removeResource", Protection.shell(removal(stack.source())))
                     .with("device", context.device(stack.resource(), stack.source()))
                     .with("mountUnit", Units.mount(stack.mount()))
                     .text()))

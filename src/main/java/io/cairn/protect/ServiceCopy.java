@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The steps that make the peer able to run the source's services. They only read the source. */
-record ServiceCopy(ProtectedStack stack) {
+record ServiceCopy(Protection stack) {
   List<Step> steps() {
     Stream<Step.Builder> steps =
         Stream.concat(Stream.of(accounts()), stack.services().stream().map(this::configuration));
@@ -44,8 +44,8 @@ record ServiceCopy(ProtectedStack stack) {
             stack.source(),
             Command.script(
                 "find %s -xdev -maxdepth 2 -printf 'passwd %%u %%U\\ngroup %%g %%G\\n' | sort -u\nlocale -a | sed 's/^/locale /'"
-                    .formatted(Shell.quote(stack.mount()))),
-            Command.script(ProtectedStack.script("compare-accounts.sh").text()));
+                    .formatted(Shell.join(stack.mounts()))),
+            Command.script(Protection.script("compare-accounts.sh").text()));
   }
 
   private Step.Builder configuration(Service service) {
@@ -67,7 +67,7 @@ record ServiceCopy(ProtectedStack stack) {
             stack.source(),
             Command.script(read),
             Command.script(
-                ProtectedStack.script("receive-configuration.sh")
+                Protection.script("receive-configuration.sh")
                     .with("backups", ManagedFile.BACKUPS)
                     .withShell("places", places)
                     .text()));

@@ -1,10 +1,11 @@
-## Functions that find the scheduled jobs which use a file system. They read nothing on it.
-## Inputs: mount links
+## Functions that find the scheduled jobs which use the data. They read none of it.
+## Inputs: mounts links
 
-## An extended regular expression for the mount point and its links as whole names: neither /srv2 nor /backup/srv.
+## An extended regular expression for the mount points and their links as whole names: neither /srv2 nor /backup/srv.
+# shellcheck disable=SC2086 # a list of paths
 data_pattern() {
   printf '(^|[^A-Za-z0-9_./-]|[ =]-[A-Za-z]?)(%s)($|[^A-Za-z0-9_.-])' \
-    "$(printf '%s\n' "$mount" "$links" | sed '/^$/d; s/[]^\\]/@/g; s/[^A-Za-z0-9_/@-]/[&]/g; s/@/./g' | paste -s -d '|')"
+    "$(printf '%s\n' $mounts "$links" | sed '/^$/d; s/[]^\\]/@/g; s/[^A-Za-z0-9_/@-]/[&]/g; s/@/./g' | paste -s -d '|')"
 }
 
 ## find_jobs WITH_COMMANDS: prints "job", and the tab-separated fields of ScheduledJob.java.
@@ -24,7 +25,7 @@ find_jobs() {
       file=/etc/systemd/system/${file%.timer}.service
       [ ! -f "$file" ] || echo "unit $file"
     done
-  } | pattern=$(data_pattern) timeout 8 awk -v mount="$mount" -v with_commands="$1" '
+  } | pattern=$(data_pattern) timeout 8 awk -v mount="${mounts%% *}" -v with_commands="$1" '
     function note(text) {
       if (text ~ ENVIRON["pattern"]) uses["path"] = 1
       if (text ~ /(^|[ \t;&|(=`"]|bin\/)(pg_dump|pg_dumpall|pg_basebackup|psql|vacuumdb)([ \t"|>;]|$)/) uses["postgresql"] = 1

@@ -1,5 +1,5 @@
 ## Functions that find what uses a file system without having a file open. They follow find-jobs.sh.
-## Inputs: mount links
+## Inputs: mounts links
 
 ## settings OPTION PATTERN DIRECTORY [SKIPPED]: prints FILE:LINE:TEXT for the matches outside comments and backup copies.
 settings() {
@@ -16,7 +16,7 @@ serves_data() {
     enabled_settings "$(data_pattern)" "$1"
     enabled_settings 'root|DocumentRoot' "$1" |
       sed -n -E 's,.*[:;{[:space:]](root|DocumentRoot|server.document-root)[[:space:]="*]+(/[^;"[:space:]]+).*,\2,p' | while read -r root; do
-      for each in "$mount" $links; do case $each in "${root%/}"/*) echo "$root" ;; esac; done
+      for each in $mounts $links; do case $each in "${root%/}"/*) echo "$root" ;; esac; done
     done
   } | grep -q .
 }

@@ -1,21 +1,9 @@
-## The functions of the steps on the server that has the data.
-## Inputs: disk format mount options record resource retired services
-refuse() { echo "$*" >&2; exit 1; }
+## The functions for a file system that is put under DRBD in place. They follow services.sh.
+## Inputs: disk format mount options record retired
 tag_of() { blkid --probe --usages filesystem --match-tag "$1" --output value -- "$disk"; }
 # mountpoint(1) needs stat(2), which fails on an XFS that has shut down after an I/O error.
 is_mounted() { findmnt --mountpoint "$mount" > /dev/null; }
 is_retired() { grep -q -F -e "$retired" /etc/fstab; }
-
-# replace FILE COMMAND...: gives the file that output, atomically and durably
-replace() {
-  file=$1; shift
-  mkdir -p "${file%/*}"
-  [ ! -e "$file" ] || cp -p "$file" "$file.cairn-new"
-  "$@" > "$file.cairn-new"
-  sync "$file.cairn-new"
-  mv "$file.cairn-new" "$file"
-  sync --file-system "$file"
-}
 
 # A line that was added while the volume was under DRBD stays a comment: it may name DRBD's device, or be a duplicate.
 disabled='# disabled by Cairn: '
@@ -33,51 +21,6 @@ restore_fstab() { replace /etc/fstab sed -e "0,/^$retired/s///" -e "s/^$retired/
 
 # An administrator may have restored the line after an interruption, but not the label.
 keep_fstab_retired() { [ ! -e "$record/switching" ] || retire_fstab; }
-
-# The services, the units that are part of them, and their sockets and timers.
-# shellcheck disable=SC1003,SC2020 # tr unquotes escaped names
-all_units() {
-  for service in $services; do
-    echo "$service"
-    systemctl show --property=ConsistsOf,TriggeredBy --value -- "$service"
-  done | tr -s ' "\\' '\n\n\\' | grep . | sort -u
-}
-
-# After I/O errors, a service may be between two restarts.
-running_units() {
-  for unit in $(all_units); do
-    case $(systemctl is-active -- "$unit") in active | reloading | refreshing | activating) echo "$unit" ;; esac
-  done
-}
-
-require_mount() {
-  for unit in $(all_units | grep '\.service$'); do
-    replace "/etc/systemd/system/$unit.d/protect-$resource.conf" printf '[Unit]\nAssertPathIsMountPoint=%s\n' "$mount"
-  done
-}
-
-# Saves a stop that would be in vain.
-refuse_other_users() {
-  is_mounted || return 0
-  own=$(all_units | sed 's,^,/,')
-  for pid in $(find /proc/[0-9]*/cwd /proc/[0-9]*/fd -maxdepth 1 \( -lname "$mount" -o -lname "$mount/*" \) 2> /dev/null | cut -d / -f 3 | sort -u); do
-    { group=$(cat "/proc/$pid/cgroup") && name=$(cat "/proc/$pid/comm"); } 2> /dev/null || continue
-    printf '%s\n' "$group" | grep -q -F -e "$own" || refuse "$mount is in use by $name (PID $pid). No service was stopped."
-  done
-}
-
-# Also false while the file system is mounted in another mount namespace.
-is_closed() {
-  for _ in 1 2 3 4 5; do
-    case $(readlink -f "$disk") in
-      /dev/dm-*) [ "$(dmsetup info --columns --noheadings --options open "$disk" | tr -d ' ')" != 0 ] || return 0 ;;
-      # O_EXCL fails on a block device that is mounted or held (open(2)); perl-base is an essential package
-      *) ! perl -MFcntl -e 'sysopen(F, shift, O_RDONLY | O_EXCL) or exit 1' "$disk" || return 0 ;;
-    esac
-    sleep 1
-  done
-  return 1
-}
 
 # Not by the mount unit, whose stop would spread to local-fs.target (systemd.unit(5), Requires=).
 # shellcheck disable=SC2086 # lists of units
@@ -131,8 +74,6 @@ write_record() {
   [ ! -e "$record/uuid" ] || return 0
   replace "$record/label" echo "$(tag_of LABEL)"
   replace "$record/bytes" blockdev --getsize64 "$disk"
-  replace "$record/units" all_units
-  replace "$record/running" running_units
-  replace "$record/enabled" echo "$(for unit in $(all_units); do [ "$(systemctl is-enabled -- "$unit")" != enabled ] || echo "$unit"; done)"
+  record_services
   replace "$record/uuid" tag_of UUID
 }

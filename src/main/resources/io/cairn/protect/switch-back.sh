@@ -1,5 +1,5 @@
 ## Step: mounts the file system from its volume again. The fstab line returns only when DRBD cannot start any more.
-## Inputs: disk mount record resource services
+## Inputs: disk mount record resource
 keep_fstab_retired
 if is_retired; then
   stop_and_unmount
@@ -17,19 +17,9 @@ if is_retired; then
   rm -f "$record/switching"
   restore_fstab
 fi
-xargs --no-run-if-empty systemctl enable --quiet --no-reload -- < "$record/enabled"
+enable_recorded_services
 rm -f /etc/systemd/system/*.d/"protect-$resource.conf"
 udevadm trigger --settle --action=change "$(readlink -f "$disk")"
 systemctl daemon-reload
 systemctl start -- @mountUnit@
-# a service that failed with the disk may have reached its start limit
-all_units | xargs --no-run-if-empty systemctl reset-failed -- 2> /dev/null || true
-# shellcheck disable=SC2013 # unit names have no spaces
-for unit in $(cat "$record/running"); do
-  # an upgrade may have removed an instance since
-  ! all_units | grep -q -x -F -e "$unit" || systemctl start -- "$unit"
-done
-# services that were added to the cluster file later
-for unit in $services; do
-  grep -q -x -F -e "$unit" "$record/units" || systemctl enable --quiet --now -- "$unit"
-done
+start_recorded_services

@@ -1,7 +1,7 @@
 ## Step: puts the file system under DRBD. Until the marker "switched" exists, the resource has never
 ## been connected or mounted, so an interrupted run begins again.
 ## Inputs: disk mount record
-refuse_other_users
+! is_mounted || refuse_other_users
 keep_fstab_retired
 progress 'stopping the services'
 stop_and_unmount

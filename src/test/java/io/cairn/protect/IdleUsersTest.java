@@ -156,8 +156,8 @@ class IdleUsersTest {
         MountInspection.linkSearch()
             + """
         ln -s /srv/www /var/www/html
-        mount=/srv
-        links_to_mount > /var/links
+        mounts=/srv
+        links_to_mounts > /var/links
         umount /srv
         put /etc/crontab '@daily root ls /var/www/html' '@daily root true'""";
 

@@ -35,7 +35,9 @@ class SwitchFunctionsTest {
 
   private String run(String format, String script) {
     String functions =
-        ProtectedStack.script("functions.sh").text().replace("/etc/fstab", "./fstab");
+        Protection.script("services.sh").text()
+            + "\n"
+            + Protection.script("functions.sh").text().replace("/etc/fstab", "./fstab");
     LocalCommand.Result result =
         LocalCommand.of(
                 "unshare",
