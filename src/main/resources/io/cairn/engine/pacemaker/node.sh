@@ -165,6 +165,9 @@ report_replica() {
   publish "cairn-replica-$resource" "$replica"
 }
 
+# See read_proof.
+renew_proofs() { [ ! -e "$run/member" ] || echo "$since_boot" > "$run/member"; }
+
 # Never fails: the attributes are the result.
 report() {
   ping_all
@@ -172,6 +175,8 @@ report() {
   for resource in $resources; do
     [ -e "/etc/drbd.d/$resource.res" ] || continue
     is_reported_in_sync || report_replica
+    # a survivor that starts many resources can need minutes for a report; but expired proofs must all be withdrawn first
+    ! is_monitored || renew_proofs
     lift_ban_if_in_sync
     rate_trouble
     publish "cairn-trouble-$resource" $trouble
@@ -179,8 +184,7 @@ report() {
     offer_failback
   done
   confirm_witness
-  # see read_proof
-  [ ! -e "$run/member" ] || echo "$since_boot" > "$run/member"
+  renew_proofs
   return 0
 }
 

@@ -79,8 +79,11 @@ read_proof() {
   [ ! -e "$run/current-$resource" ] || read -r proof < "$run/current-$resource"
   [ ! -s "$run/member" ] || read -r monitored < "$run/member"
   IFS=. read -r since_boot _ < /proc/uptime
-  [ "$proof" != connected ] || [ $((since_boot - ${monitored:-$since_boot})) -le 120 ] || proof=expired
+  [ "$proof" != connected ] || is_monitored || proof=expired
 }
+
+# At the time of read_proof.
+is_monitored() { [ $((since_boot - ${monitored:-$since_boot})) -le 120 ]; }
 
 # With a witness and watchdogs, the first vote after a split is final. The witness votes for a node only after the other one
 # has acknowledged a refusal, which resets it, or has lost its connection (qnetd-algo-ffsplit.c, qnetd_algo_ffsplit_do). So

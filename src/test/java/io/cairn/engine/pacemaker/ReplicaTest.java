@@ -62,13 +62,7 @@ class ReplicaTest {
 
   @Test
   void ofSeveralReplicasOnlyTheOneThatChangesIsReportedAgain() throws Exception {
-    node.write(
-        "usr/local/lib/cairn/cluster.sh",
-        "resources='r0 r1' ping_addresses=''; client_networks() { interfaces='' addresses=''; }");
-    node.write("etc/drbd.d/r1.res", "  on a {\n    device /dev/drbd17 minor 17;\n  on b {\n");
-    node.write("proc/drbd", " 7: %s\n17: %s\n".formatted(IN_SYNC, IN_SYNC));
-    node.run("node.sh", "start");
-    node.calls();
+    startWithTwoResources();
     node.program("grep", "exit 1");
 
     String diskless = IN_SYNC.replace("ds:UpToDate", "ds:Diskless");
@@ -291,6 +285,35 @@ class ReplicaTest {
     assertThat(promotion()).isEqualTo(7);
   }
 
+  @Test
+  void proofsLastThroughASlowReport() throws Exception {
+    startWithTwoResources();
+    node.write("proc/drbd", " 7: %s\n17: %s\n".formatted(ALONE, ALONE));
+    node.clock(1100);
+    node.program("attrd_updater", "echo 1200.00 1.00 > proc/uptime");
+
+    node.run("node.sh", "monitor");
+
+    assertThat(node.calls())
+        .contains(
+            "attrd_updater --name cairn-replica-r0 --update usable",
+            "attrd_updater --name cairn-replica-r1 --update usable");
+  }
+
+  @Test
+  void aLateReportWithdrawsEveryProof() throws Exception {
+    startWithTwoResources();
+    node.write("proc/drbd", " 7: %s\n17: %s\n".formatted(ALONE, ALONE));
+    node.clock(1121);
+
+    node.run("node.sh", "monitor");
+
+    assertThat(node.calls())
+        .contains(
+            "attrd_updater --name cairn-replica-r0 --update unusable",
+            "attrd_updater --name cairn-replica-r1 --update unusable");
+  }
+
   /** Pacemaker reads admin_epoch as an int. */
   @ParameterizedTest
   @CsvSource({"1800000000, 100000000", "0, 3", "4100000000, 400000000"})
@@ -301,6 +324,16 @@ class ReplicaTest {
     assertThat(node.calls())
         .containsSubsequence(
             "cibadmin --modify --xml-text <cib admin_epoch=\"" + epoch + "\"/>", BAN);
+  }
+
+  private void startWithTwoResources() throws Exception {
+    node.write(
+        "usr/local/lib/cairn/cluster.sh",
+        "resources='r0 r1' ping_addresses=''; client_networks() { interfaces='' addresses=''; }");
+    node.write("etc/drbd.d/r1.res", "  on a {\n    device /dev/drbd17 minor 17;\n  on b {\n");
+    node.write("proc/drbd", " 7: %s\n17: %s\n".formatted(IN_SYNC, IN_SYNC));
+    node.run("node.sh", "start");
+    node.calls();
   }
 
   private int promotion() throws Exception {
