@@ -16,7 +16,6 @@ public enum Manual {
   METADATA_DEVICE("external-metadata.md", "Replace a device"),
   BYPASSED_REPLICA("external-metadata.md", "A backing device was written to without DRBD"),
   SYSTEM_DISKS("system-disks.md", "Use the disks that hold the operating system"),
-  MIGRATE_DATA("services.md", "Migrate existing data"),
   EXPORTS("exports.md", "NFS, SMB and iSCSI exports"),
   BEFORE_RESYNC("snapshots.md", "Before a resync"),
   SOURCE_DIED("troubleshooting.md", "The other node died during a resync"),

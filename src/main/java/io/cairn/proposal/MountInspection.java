@@ -11,10 +11,8 @@ import io.cairn.engine.lvm.state.LvmFacts;
 import io.cairn.engine.service.DataPath;
 import io.cairn.engine.service.DataSurvey;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Manual;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
-import io.cairn.graph.storage.SystemDirectories;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 import java.util.ArrayList;
@@ -24,7 +22,11 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A file system in use on a single server, as inspect-mount.sh found it. */
+/**
+ * The data in use on a single server, as inspect-mount.sh or inspect-directories.sh found it.
+ *
+ * @param mount the mount point, or the first of the directories
+ */
 public record MountInspection(String mount, NodeFacts facts) {
   private static final String PROBE = "protect:mount";
 
@@ -35,9 +37,14 @@ public record MountInspection(String mount, NodeFacts facts) {
   /** A service that uses the file system, and the package of its unit. */
   public record User(String unit, String unitPackage) {}
 
-  /** The engine whose probes a proposal reads. */
-  public record Probes(String mount, List<String> services) implements Engine {
+  /**
+   * The engine whose probes a proposal reads.
+   *
+   * @param paths a mount point, or directories
+   */
+  public record Probes(List<String> paths, List<String> services) implements Engine {
     public Probes {
+      paths = List.copyOf(paths);
       services = List.copyOf(services);
     }
 
@@ -55,8 +62,14 @@ public record MountInspection(String mount, NodeFacts facts) {
     public Probe probe() {
       return new Probe(
           PROBE,
-          jobs(mount)
-              + inspection("with_commands=1 named=" + Shell.quote(String.join(" ", services))));
+          jobSearch(paths)
+              + functions("with_commands=1 named=" + Shell.quote(String.join(" ", services)))
+              + """
+              if [ "$mounts" = "$mount" ] && findmnt --mountpoint "$mount" > /dev/null; then
+              %selse
+              %sfi
+              """
+                  .formatted(script("inspect-mount.sh"), script("inspect-directories.sh")));
     }
 
     @Override
@@ -73,9 +86,18 @@ public record MountInspection(String mount, NodeFacts facts) {
    * @param links the file with the output of {@link #linkSearch} from before the switch
    */
   public static Probe probe(String mount, String isSwitched, String links) {
+    return probe(List.of(mount), isSwitched, links, "inspect-mount.sh");
+  }
+
+  /** Like {@link #probe}, for directories that are copied. */
+  public static Probe ofDirectories(List<String> directories, String isSwitched, String links) {
+    return probe(directories, isSwitched, links, "inspect-directories.sh");
+  }
+
+  private static Probe probe(List<String> paths, String isSwitched, String links, String script) {
     return new Probe(
         PROBE,
-        jobs(mount)
+        jobSearch(paths)
             + """
             if %s; then
               links=$(cat %s 2> /dev/null)
@@ -84,7 +106,8 @@ public record MountInspection(String mount, NodeFacts facts) {
             fi
             """
                 .formatted(isSwitched, Shell.quote(links))
-            + inspection("with_commands=0 named=''"));
+            + functions("with_commands=0 named=''")
+            + script(script));
   }
 
   /** Defines the shell function {@code links_to_mounts}, for {@code $mounts}. */
@@ -92,36 +115,23 @@ public record MountInspection(String mount, NodeFacts facts) {
     return script("data-names.sh");
   }
 
-  private static String jobs(String mount) {
-    return "mount=%1$s mounts=%1$s\n".formatted(Shell.quote(mount)) + script("find-jobs.sh");
+  private static String jobSearch(List<String> paths) {
+    return "mount=%s mounts=%s\n"
+            .formatted(Shell.quote(paths.getFirst()), Shell.quote(String.join(" ", paths)))
+        + script("find-jobs.sh");
   }
 
-  private static String inspection(String inputs) {
+  private static String functions(String inputs) {
     return inputs
         + "\n"
         + DataSurvey.functions()
         + linkSearch()
         + script("idle-users.sh")
-        + script("inspect-users.sh")
-        + script("inspect-mount.sh");
+        + script("inspect-users.sh");
   }
 
   private static String script(String name) {
     return Script.resource(MountInspection.class, name).text();
-  }
-
-  /** The reason why no file system at that path can be protected. */
-  public static Optional<String> pathObstacle(String mount) {
-    if (mount.equals("/")) {
-      return Optional.of(
-          "the root file system cannot be unmounted, and each server needs its own; see "
-              + Manual.MIGRATE_DATA);
-    }
-    if (!mount.matches("(/\\w[\\w.-]*)+")) {
-      return Optional.of("the mount point may have only letters, digits, '_', '.' and '-'");
-    }
-    return SystemDirectories.hiddenBy(mount)
-        .map(path -> "each server needs its own " + path + "; see " + Manual.MIGRATE_DATA);
   }
 
   /** The reasons why the file system cannot be protected. */
@@ -130,9 +140,9 @@ public record MountInspection(String mount, NodeFacts facts) {
       return List.of(mount + " could not be inspected");
     }
     List<String> found = new ArrayList<>(values("obstacle").stream().distinct().toList());
-    pathObstacle(mount).ifPresent(found::add);
+    found.addAll(DataPaths.obstacles(List.of(mount)));
     found.addAll(dataObstacles());
-    if (values("source").isEmpty()) {
+    if (!isMountPoint()) {
       return found;
     }
     if (!Set.of("ext4", "xfs", "btrfs").contains(format())) {
@@ -174,8 +184,14 @@ public record MountInspection(String mount, NodeFacts facts) {
                               .formatted(path.what(), path.target()));
                   case OUTSIDE, MISSING ->
                       Stream.of(
-                          "%s is in %s, and would not be replicated; move it to %s"
-                              .formatted(path.what(), path.target(), mount));
+                          "%s is in %s, and would not be replicated; move it to %s%s"
+                              .formatted(
+                                  path.what(),
+                                  path.target(),
+                                  mount,
+                                  isMountPoint()
+                                      ? ""
+                                      : ", or protect its directory too, with --directory"));
                 })
         .distinct()
         .toList();
@@ -193,6 +209,10 @@ public record MountInspection(String mount, NodeFacts facts) {
                         source ->
                             source
                                 + " is not a logical volume, so it cannot be extended for DRBD's metadata"));
+  }
+
+  boolean isMountPoint() {
+    return !values("source").isEmpty();
   }
 
   /** The device that is mounted. */
@@ -296,7 +316,7 @@ public record MountInspection(String mount, NodeFacts facts) {
     return values("fstab").stream().flatMap(line -> Stream.of(line.split(",", -1)));
   }
 
-  private List<String> values(String word) {
+  List<String> values(String word) {
     return facts.reply(PROBE).stream()
         .flatMap(reply -> reply.out().lines())
         .filter(line -> line.startsWith(word + " "))

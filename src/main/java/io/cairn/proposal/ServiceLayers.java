@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The layers for the services and jobs that use an inspected file system. */
 record ServiceLayers(MountInspection inspection, NodeName second) {
@@ -26,7 +27,8 @@ record ServiceLayers(MountInspection inspection, NodeName second) {
         "type: service",
         "over: " + data,
         "unit: " + YamlScalars.text(user.unit()),
-        YamlScalars.list("packages", packages(user)),
+        YamlScalars.list(
+            "packages", Stream.concat(packages(user).stream(), applications(user)).toList()),
         ready(user.unit()).map(check -> "ready: " + YamlScalars.text(check)).orElse(""));
     return name;
   }
@@ -51,8 +53,23 @@ record ServiceLayers(MountInspection inspection, NodeName second) {
         .toList();
   }
 
+  /**
+   * The packages that own a copied directory and have no service, such as wordpress. They go with
+   * the last service, so that apt finds their dependencies met by the others.
+   */
+  private Stream<String> applications(MountInspection.User user) {
+    List<String> taken =
+        inspection.users().stream().flatMap(each -> packages(each).stream()).toList();
+    return inspection.values("owner").stream()
+        .filter(_ -> user.equals(inspection.users().getLast()))
+        .filter(name -> !name.equals("base-files") && !taken.contains(name))
+        .filter(inspection.facts().system().packages()::containsKey)
+        .distinct()
+        .sorted();
+  }
+
   private static boolean isPhp(String name) {
-    return name.matches("php[\\d.]*-.*");
+    return name.matches("php[\\d.]*(-.*)?");
   }
 
   private static boolean isOtherFpm(String name, String family) {

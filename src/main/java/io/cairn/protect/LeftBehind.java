@@ -17,17 +17,17 @@ import java.util.stream.Stream;
  * text searches, so none refuses a plan. After the switch, only the jobs are still searched for.
  */
 public final class LeftBehind {
-  private final ProtectedStack stack;
+  private final Protection stack;
   private final MountInspection seen;
 
-  private LeftBehind(ProtectedStack stack, NodeFacts source) {
+  private LeftBehind(Protection stack, NodeFacts source) {
     this.stack = stack;
-    this.seen = new MountInspection(stack.mount(), source);
+    this.seen = new MountInspection(stack.mounts().getFirst(), source);
   }
 
   /** None for a cluster without the key {@code protect}. */
   public static List<Finding> findings(Cluster cluster, NodeFacts source) {
-    return ProtectedStack.of(cluster).stream()
+    return Protection.of(cluster).stream()
         .map(stack -> new LeftBehind(stack, source))
         .flatMap(
             it -> Stream.of(it.jobs(), it.services(), it.links(), it.mentions(), it.addresses()))
@@ -40,7 +40,7 @@ public final class LeftBehind {
   }
 
   private Location place() {
-    return Location.on(stack.source(), stack.mount());
+    return Location.on(stack.source(), stack.mounts().getFirst());
   }
 
   /** One text for all, if there are any. */
@@ -53,7 +53,7 @@ public final class LeftBehind {
         seen.jobs(units()).stream().filter(job -> !job.isGuarded()).map(ScheduledJob::place);
     Stream<String> unknown =
         Stream.of("unknown jobs: the search did not finish").filter(_ -> seen.mayHaveOtherJobs());
-    String mount = stack.mount();
+    String mount = stack.mounts().getFirst();
     return listed(Stream.concat(open, unknown))
         .map(
             jobs ->

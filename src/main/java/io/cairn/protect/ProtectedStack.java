@@ -6,7 +6,6 @@ import io.cairn.contract.snapshot.SnapshotTags;
 import io.cairn.contract.step.Command;
 import io.cairn.contract.step.Guard;
 import io.cairn.engine.drbd.plan.ResourceView;
-import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.FileSystem;
@@ -26,25 +25,21 @@ record ProtectedStack(
 
   /** Empty without the key, or if the resource has another shape. */
   static Optional<ProtectedStack> of(Cluster cluster) {
-    return DeclaredResources.all(cluster).stream()
-        .filter(resource -> cluster.protects().equals(Optional.of(resource.name())))
-        .findFirst()
+    return Protection.resourceOf(cluster)
         .flatMap(resource -> resource.source().flatMap(source -> of(cluster, resource, source)));
   }
 
   private static Optional<ProtectedStack> of(Cluster cluster, Drbd resource, NodeName source) {
-    return cluster.nodesOf(resource).size() == 2 && !cluster.adopts()
-        ? cluster.above(resource).stream()
-            .filter(FileSystem.class::isInstance)
-            .findFirst()
-            .flatMap(
-                upper ->
-                    MetadataPlace.of(resource, source, cluster)
-                        .map(
-                            place ->
-                                new ProtectedStack(
-                                    cluster, resource, source, place, (FileSystem) upper)))
-        : Optional.empty();
+    return cluster.above(resource).stream()
+        .filter(FileSystem.class::isInstance)
+        .findFirst()
+        .flatMap(
+            upper ->
+                MetadataPlace.of(resource, source, cluster)
+                    .map(
+                        place ->
+                            new ProtectedStack(
+                                cluster, resource, source, place, (FileSystem) upper)));
   }
 
   @Override

@@ -2,9 +2,12 @@ package io.cairn.protect;
 
 import io.cairn.contract.Context;
 import io.cairn.contract.step.Command;
+import io.cairn.contract.step.Step;
 import io.cairn.engine.drbd.plan.ResourceView;
+import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.MinorPortAllocation;
+import io.cairn.engine.service.InstalledService;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.FileSystem;
@@ -12,6 +15,7 @@ import io.cairn.graph.Service;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Failover;
+import io.cairn.proposal.MountInspection;
 import io.cairn.shell.Script;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +23,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The layers that the key {@code protect} refers to. */
-sealed interface Protection permits ProtectedStack {
+sealed interface Protection permits ProtectedStack, CopiedStack {
+  /** Empty without the key, or if the resource has neither shape. */
+  static Optional<Protection> of(Cluster cluster) {
+    return ProtectedStack.of(cluster).<Protection>map(it -> it).or(() -> CopiedStack.of(cluster));
+  }
+
+  /** The resource with two replicas that the key names. */
+  static Optional<Drbd> resourceOf(Cluster cluster) {
+    return DeclaredResources.all(cluster).stream()
+        .filter(resource -> cluster.protects().equals(Optional.of(resource.name())))
+        .filter(resource -> cluster.nodesOf(resource).size() == 2 && !cluster.adopts())
+        .findFirst();
+  }
+
   Cluster cluster();
 
   Drbd resource();
@@ -60,6 +77,30 @@ sealed interface Protection permits ProtectedStack {
 
   default ResourceView view(Context context) {
     return ResourceView.of(resource(), context, MinorPortAllocation.in(context));
+  }
+
+  /** A reinstalled source has no resource file either, but its peer has the data. */
+  default boolean isUnreplicated(Context context) {
+    ResourceView view = view(context);
+    return view.file(source()).isEmpty() && view.on(peer()).filter(on -> !on.isNew()).isEmpty();
+  }
+
+  /** A cause of refusal for each service that has the data in use, and is no layer. */
+  default Stream<String> undeclaredUsers(MountInspection seen) {
+    return seen.users().stream()
+        .map(MountInspection.User::unit)
+        .filter(unit -> !seen.idleUnits().contains(unit))
+        .filter(unit -> services().stream().noneMatch(service -> service.unit().equals(unit)))
+        .map(unit -> unit + " depends on it, and has no layer");
+  }
+
+  /** The steps that make the services on the source depend on the data; a reload must follow. */
+  default List<Step> registrations(Context context) {
+    return services().stream()
+        .flatMap(
+            service ->
+                new InstalledService(service, cluster()).register(source(), context).stream())
+        .toList();
   }
 
   /** Whether the file has two nodes, these layers with those below them, and no further feature. */

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The engine for the key {@code protect}; owns no layer. */
+/** The engine for the key {@code protect} with a file system in place; owns no layer. */
 public final class ProtectionEngine implements HandOver {
   @Override
   public String name() {
@@ -79,16 +79,16 @@ public final class ProtectionEngine implements HandOver {
   public List<Finding> check(Cluster cluster) {
     return cluster
         .protects()
-        .filter(_ -> ProtectedStack.of(cluster).isEmpty())
+        .filter(_ -> Protection.of(cluster).isEmpty())
         .map(
             name ->
                 Finding.error(Code.PROTECT_OTHER_LAYERS)
                     .at(Location.of("protect"))
                     .saw(
                         name.text(),
-                        "a DRBD resource on two nodes, with 'source', between an lv of a fixed size (with 'metadata': device paths) and a file system, and no 'adopt'")
+                        "a DRBD resource on two nodes below a file system, and no 'adopt'; either with 'source', over an lv of a fixed size (with 'metadata': device paths), or without it and with 'prefer'")
                     .because(
-                        "Only such a resource can take over a mounted file system.",
+                        "Only such a resource can take over a mounted file system, or directories.",
                         "Let 'cairn protect' write the file. If the data is protected already, remove the key."))
         .stream()
         .toList();
@@ -113,7 +113,12 @@ public final class ProtectionEngine implements HandOver {
   private static List<Finding> withoutKey(Context context) {
     Cluster cluster = context.cluster();
     return DeclaredResources.all(cluster).stream()
-        .filter(resource -> !cluster.protects().equals(Optional.of(resource.name())))
+        .filter(
+            resource ->
+                !cluster.protects().equals(Optional.of(resource.name()))
+                    || CopiedStack.of(cluster)
+                        .filter(_ -> !CopyEngine.stage(context).isPending())
+                        .isPresent())
         .filter(
             resource ->
                 cluster.nodesOf(resource).stream()
@@ -124,7 +129,8 @@ public final class ProtectionEngine implements HandOver {
                     .at(Location.of(resource.name()))
                     .saw(
                         "an interrupted protection",
-                        "'protect: " + resource.name() + "' in the cluster file")
+                        "'protect: %s' in the cluster file, with the resource's 'source' and 'prefer' unchanged"
+                            .formatted(resource.name()))
                     .because(
                         "Without that key, a plan could harm the only copy of the data.",
                         "Put the key back. Then finish with 'cairn apply', or go back with 'cairn protect --undo'."))

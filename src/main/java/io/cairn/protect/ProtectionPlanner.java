@@ -22,7 +22,6 @@ import io.cairn.engine.drbd.state.DrbdPaths;
 import io.cairn.engine.drbd.state.Metadata;
 import io.cairn.engine.filesystem.DeclaredMount;
 import io.cairn.engine.lvm.plan.AdoptedVolume;
-import io.cairn.engine.service.InstalledService;
 import io.cairn.graph.LogicalVolume;
 import io.cairn.graph.unit.Size;
 import io.cairn.proposal.MountInspection;
@@ -182,7 +181,7 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
     InPlaceReplica replica = replica();
     Step metadata = createMetadata(replica);
     Step promote = replica.promote();
-    List<Step> registrations = registrations();
+    List<Step> registrations = stack.registrations(context);
     DeclaredMount mount = DeclaredMount.of(stack.fileSystem(), stack.source(), context);
     List<Command> takeDown = new ArrayList<>(DrbdCommands.takeDown(stack.name()));
     takeDown.add(DrbdCommands.unmark(stack.name()));
@@ -224,13 +223,6 @@ record ProtectionPlanner(ProtectedStack stack, Context context) {
             Condition.active(stack.fileSystem().name(), stack.source()),
             Condition.active(stack.name(), stack.source()),
             LayerCondition.UP.of(stack.name(), stack.source()));
-  }
-
-  private List<Step> registrations() {
-    return stack.services().stream()
-        .map(service -> new InstalledService(service, stack.cluster()))
-        .flatMap(service -> service.register(stack.source(), context).stream())
-        .toList();
   }
 
   /** The mount unit and the services' drop-ins, with a single reload. */

@@ -128,11 +128,7 @@ record ProtectionRules(ProtectedStack stack, Context context) {
     if (causes.isEmpty() && !isDeclared) {
       causes.add("it is not " + stack.fileSystem().format().word() + " on " + stack.disk());
     }
-    seen.users().stream()
-        .map(MountInspection.User::unit)
-        .filter(unit -> !seen.idleUnits().contains(unit))
-        .filter(unit -> stack.services().stream().noneMatch(service -> service.unit().equals(unit)))
-        .forEach(unit -> causes.add(unit + " depends on it, and has no layer"));
+    stack.undeclaredUsers(seen).forEach(causes::add);
     return causes;
   }
 

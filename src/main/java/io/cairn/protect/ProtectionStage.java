@@ -3,7 +3,6 @@ package io.cairn.protect;
 import io.cairn.contract.Context;
 import io.cairn.contract.fact.NodeFacts;
 import io.cairn.contract.fact.Probe;
-import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.DrbdFacts;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -77,7 +76,7 @@ enum ProtectionStage {
                     .filter(
                         disk ->
                             !disk.mountPoints().isEmpty()
-                                || (disk.signature().isPresent() && isUnreplicated(stack, context)))
+                                || (disk.signature().isPresent() && stack.isUnreplicated(context)))
                     .isPresent();
           };
       return isForeign ? UNTOUCHED : NONE;
@@ -89,13 +88,6 @@ enum ProtectionStage {
       return markers.contains("protected") ? PROTECTED : SWITCHED;
     }
     return markers.contains("retired") || markers.contains("switching") ? SWITCHING : BEGUN;
-  }
-
-  /** A reinstalled source has no resource file either, but its peer has the data. */
-  private static boolean isUnreplicated(ProtectedStack stack, Context context) {
-    ResourceView view = stack.view(context);
-    return view.file(stack.source()).isEmpty()
-        && view.on(stack.peer()).filter(on -> !on.isNew()).isEmpty();
   }
 
   /** Whether the engines cannot plan the server's layers on their own. */

@@ -25,12 +25,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The steps back to a plain file system on the source. No volume is shrunk or removed. */
-public record ProtectionUndo(Context context) {
+public record ProtectionUndo(Context context) implements Undo {
   private ProtectedStack stack() {
     return ProtectedStack.of(context.cluster()).orElseThrow();
   }
 
-  /** The reason why the protection cannot be undone now. */
+  @Override
   public Optional<String> obstacle() {
     if (ProtectedStack.of(context.cluster()).isEmpty()) {
       return Optional.of("the file has no 'protect' that names a protected resource");
@@ -94,6 +94,7 @@ public record ProtectionUndo(Context context) {
   }
 
   /** The peer goes first, so that it can never take over with stale data. */
+  @Override
   public List<Step> steps() {
     if (!isPeerReachable()) {
       return List.of(switchBack().build());
@@ -106,7 +107,7 @@ public record ProtectionUndo(Context context) {
         switchBack().needs(Condition.done(peer)).build());
   }
 
-  /** The result, for the operator. */
+  @Override
   public String result() {
     return "%s is a plain file system on %s again. Any copy in %s on %s is no longer updated; remove it with lvremove."
             .formatted(stack().mount(), stack().source(), peerDisk(), stack().peer())

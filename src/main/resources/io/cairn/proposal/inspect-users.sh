@@ -6,7 +6,7 @@ property() { systemctl show --property="$1" --value -- "$2"; }
 
 ## inspect_links DIRECTORY: such as PostgreSQL's pg_wal, and its tablespaces in pg_tblspc.
 inspect_links() {
-  find "$1" -xdev -maxdepth 4 -type l -xtype d | while read -r link; do
+  find "$1/" -xdev -maxdepth 4 -type l -xtype d | while read -r link; do
     is_below "$(readlink -f "$link")" "$mounts /usr/share /usr/lib /etc" || obstacle "$link leads to data that would not be replicated"
   done
 }

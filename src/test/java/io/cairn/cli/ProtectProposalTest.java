@@ -7,8 +7,9 @@ import io.cairn.contract.Context;
 import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
 import io.cairn.plan.Planner;
-import io.cairn.proposal.MountInspection;
+import io.cairn.proposal.DataPaths;
 import io.cairn.proposal.ProtectionProposal;
+import io.cairn.proposal.ServerPair;
 import io.cairn.proposal.foreign.ForeignServer;
 import io.cairn.protect.ProtectionEngine;
 import io.cairn.protect.ProtectionUndo;
@@ -48,7 +49,8 @@ class ProtectProposalTest {
             .map(node -> new ForeignServer(node.ssh(), context.facts(node.name()).orElseThrow()))
             .toList();
     ProtectionProposal proposal =
-        new ProtectionProposal(servers.getFirst(), mount, servers.getLast(), Optional.empty());
+        new ProtectionProposal(
+            new ServerPair(servers.getFirst(), servers.getLast()), mount, Optional.empty());
     assertThat(proposal.obstacles()).isEmpty();
     return proposal.text("test-server");
   }
@@ -67,7 +69,10 @@ class ProtectProposalTest {
   @ParameterizedTest
   @ValueSource(strings = {"/", "/home", "/var", "/var/lib", "/usr/local/data", "/var/lib/lxc"})
   void refusesASystemDirectoryBeforeTheSurvey(String mount) {
-    assertThat(MountInspection.pathObstacle(mount).orElseThrow()).contains("Migrate existing data");
+    assertThat(DataPaths.obstacles(List.of(mount)))
+        .singleElement()
+        .asString()
+        .contains("each server needs its own");
   }
 
   @Test

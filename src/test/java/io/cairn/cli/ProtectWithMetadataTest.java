@@ -7,6 +7,7 @@ import io.cairn.contract.Context;
 import io.cairn.diagnostic.Finding;
 import io.cairn.plan.Planner;
 import io.cairn.proposal.ProtectionProposal;
+import io.cairn.proposal.ServerPair;
 import io.cairn.proposal.foreign.ForeignServer;
 import io.cairn.protect.ProtectionUndo;
 import io.cairn.survey.EditedCase;
@@ -56,9 +57,8 @@ class ProtectWithMetadataTest {
             .map(node -> new ForeignServer(node.ssh(), context.facts(node.name()).orElseThrow()))
             .toList();
     return new ProtectionProposal(
-        servers.getFirst(),
+        new ServerPair(servers.getFirst(), servers.getLast()),
         "/srv/data",
-        servers.getLast(),
         Optional.of(metadata).filter(it -> !it.isEmpty()));
   }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class IdleUsersTest {
   private List<String> inspect(String setup, String... named) throws IOException {
-    return run(setup, new MountInspection.Probes("/srv", List.of(named)).probe().script());
+    return run(setup, new MountInspection.Probes(List.of("/srv"), List.of(named)).probe().script());
   }
 
   private List<String> run(String setup, String probe) throws IOException {

@@ -28,6 +28,7 @@ import io.cairn.engine.ups.UpsEngine;
 import io.cairn.engine.wireguard.WireGuardEngine;
 import io.cairn.handover.HandOverEngine;
 import io.cairn.operate.UpdateSnapshots;
+import io.cairn.protect.CopyEngine;
 import io.cairn.protect.ProtectionEngine;
 import java.util.List;
 
@@ -64,6 +65,7 @@ public final class AllEngines {
                 new NotifyEngine(),
                 new UpsEngine(),
                 new ProtectionEngine(),
+                new CopyEngine(),
                 new HandOverEngine())));
   }
 }

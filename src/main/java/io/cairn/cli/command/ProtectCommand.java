@@ -18,12 +18,14 @@ import picocli.CommandLine.Parameters;
     name = "protect",
     description = {
       "Turns a running server into a pair.",
-      "Surveys a file system, the services that use it, and a second server, and writes a cluster file."
-          + " 'cairn apply' then puts the file system under DRBD in place, with one stop of the services."
+      "Surveys the data, the services that use it, and a second server, and writes a cluster file."
+          + " 'cairn apply' then puts a file system under DRBD in place, or copies directories to new"
+          + " replicated storage, with one stop of the services."
     },
     footer = {
       "  cairn protect root@db1:/srv root@db2     write cluster.yaml",
-      "  cairn protect --undo                     back to the plain file system"
+      "  cairn protect root@db1:/var/lib/mysql root@db2 --directory /var/www",
+      "  cairn protect --undo                     back to the single server"
     })
 public final class ProtectCommand implements Callable<Integer> {
   @Mixin private ChangeOptions cluster = new ChangeOptions();
@@ -31,7 +33,8 @@ public final class ProtectCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "HOST",
       arity = "0..2",
-      description = "the server with the data, as HOST:/MOUNT; then the second server")
+      description =
+          "the server with the data, as HOST:/PATH, with a mount point or a directory; then the second server")
   private List<String> hosts = List.of();
 
   @Option(
@@ -39,6 +42,12 @@ public final class ProtectCommand implements Callable<Integer> {
       paramLabel = "CLUSTER",
       description = "the name of the cluster; with --lab, that of the lab")
   private @Nullable String name;
+
+  @Option(
+      names = "--directory",
+      paramLabel = "PATH",
+      description = "a further directory of the first server to copy; repeatable")
+  private List<String> directories = new ArrayList<>();
 
   @Option(
       names = "--metadata",
@@ -53,7 +62,7 @@ public final class ProtectCommand implements Callable<Integer> {
       description = "a service that uses the data, if Cairn does not find it; repeatable")
   private List<String> services = new ArrayList<>();
 
-  @Option(names = "--undo", description = "mount the file system without DRBD again, with one stop")
+  @Option(names = "--undo", description = "use the data without DRBD again, with one stop")
   private boolean undo;
 
   @Option(names = "--dry-run", description = "with --undo: only show the plan")
@@ -62,10 +71,14 @@ public final class ProtectCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (undo
-        ? !hosts.isEmpty() || name != null || metadata != null || !services.isEmpty()
+        ? !hosts.isEmpty()
+            || name != null
+            || metadata != null
+            || !services.isEmpty()
+            || !directories.isEmpty()
         : hosts.size() != 2 || dryRun) {
       throw new UserException(
-          "expected 'cairn protect HOST:/MOUNT HOST', or 'cairn protect --undo [--dry-run]'.");
+          "expected 'cairn protect HOST:/PATH HOST', or 'cairn protect --undo [--dry-run]'.");
     }
     ProtectServer protection = new ProtectServer(cluster.invocation());
     if (undo) {
@@ -75,8 +88,7 @@ public final class ProtectCommand implements Callable<Integer> {
         hosts.getFirst(),
         hosts.getLast(),
         Optional.ofNullable(name),
-        Optional.ofNullable(metadata),
-        services);
+        new ProtectServer.Choices(directories, Optional.ofNullable(metadata), services));
     System.out.println(
         "Wrote "
             + cluster.file

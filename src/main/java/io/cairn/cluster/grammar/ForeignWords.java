@@ -81,7 +81,7 @@ final class ForeignWords {
                   when known.contains("users") && name.matches("realm|domain|workgroup") ->
                   "Active Directory is not supported. List the share's own users in 'users'.";
               case String _ when known.contains("mount") && name.equals("existing") ->
-                  "To replicate an existing file system with its data: cairn protect HOST:MOUNT. For a running DRBD pair: cairn adopt";
+                  "To replicate an existing file system with its data: cairn protect HOST:/PATH. For a running DRBD pair: cairn adopt";
               default -> "";
             })
         .filter(correction -> !correction.isEmpty());

@@ -276,7 +276,7 @@ public final class Grammar {
                   "protect",
                   new Shape.Text(TextRule.LAYER_NAME),
                   "none",
-                  "The DRBD resource that takes over the mounted file system of its `source` node. `cairn protect` writes it, and `--undo` needs it.",
+                  "The DRBD resource that takes over the mounted file system of its `source` node. Without `source`, its file systems get a copy of the files that its preferred node has at their mount points. `cairn protect` writes it, and `--undo` needs it.",
                   "r0"),
               Key.optional(
                   "backup",

@@ -84,14 +84,24 @@ record LuksChecks(Draft draft, DraftStack stack, Problems problems) {
     }
   }
 
+  /** Without a source, the data is copied to new devices. */
+  private boolean protectsInPlace() {
+    return draft
+        .file()
+        .word("protect")
+        .filter(word -> draft.layers().containsKey(word.text()))
+        .filter(word -> !draft.layer(word.text()).omits("source"))
+        .isPresent();
+  }
+
   private void place(String name, Value.Fields layer) {
-    if (!draft.file().omits("protect")
+    if (protectsInPlace()
         || draft.file().word("adopt").filter(word -> FieldValues.isTrue(word.text())).isPresent()) {
       problems.add(
           problems
               .at(ProblemCode.LUKS_PLACE, layer.spot("type"))
               .saw(
-                  "'" + name + "' in a file with 'adopt' or 'protect'",
+                  "'" + name + "' in a file with 'adopt', or with 'protect' and 'source'",
                   "encryption of new devices only")
               .because("Cairn neither encrypts existing data nor takes over a LUKS device."));
     }

@@ -215,7 +215,7 @@ final class FileSystemPlanner {
     return !(context.cluster().mobility(layer) instanceof Mobility.Fixed);
   }
 
-  private Optional<Step> create() {
+  Optional<Step> create() {
     Optional<DeviceSignature> content = facts.content(guards.device());
     if (content.isEmpty()) {
       return Optional.of(createUnlessOurs(guards.device() + " does not exist yet"));

@@ -23,7 +23,7 @@ for file in "$mark" "$roles" "$growing" "$changed"; do
 done
 [ ! -e "$restoring" ] || echo "going-back-to $(sed -n 's/^# snapshot //p' "$restoring")"
 [ ! -e "$restoring" ] || sed -n 's/^# keep /keeping /p' "$restoring"
-if [ -e "$protection/uuid" ] && { [ -e "$protection/undoing" ] || [ ! -e "$protection/switched" ]; }; then echo protection-pending; fi
+if { [ -e "$protection/uuid" ] || [ -e "$protection/directories" ]; } && { [ -e "$protection/undoing" ] || [ ! -e "$protection/switched" ]; }; then echo protection-pending; fi
 if [ -s "$secret" ]; then sum=$(sha256sum "$secret"); echo "secret ${sum%% *}"; fi
 for unit in $units; do unit "$unit"; echo "unit $unit $enabled $active"; done
 if [ -n "$meta" ] && [ -z "$blocked" ]; then

@@ -1,7 +1,8 @@
 ## Functions that find where a database keeps its data on this node; for the survey, the watcher and 'cairn protect'.
 ## Inputs: service moving shared accepted node_specific
 ## These are the unit, and lists of paths: the mount points that move with the service, those that all nodes share,
-## and the keys 'local' and 'node-specific'. data_paths prints lines of tab-separated fields:
+## and the keys 'local' and 'node-specific'. With unmounted=inside, the moving paths are plain directories with the data.
+## data_paths prints lines of tab-separated fields:
 ##
 ##   data-path PLACE KIND WHAT ENTRY TARGET    see DataPath.java
 ##   data-unknown REASON
@@ -32,7 +33,7 @@ as_service() (
 ## a 'closed' file system is unmounted or shared, and an 'opaque' one may hang, or may follow the service. A bind mount in
 ## fstab follows only if the start mounts it: by its options, or because the unit names it, as postgresql@.service does its home.
 mount_classes() {
-  grep -h -s '^Where *=' /etc/systemd/system/*mount | unit=$properties awk -v moving="$moving" -v shared="$shared" '
+  grep -h -s '^Where *=' /etc/systemd/system/*mount | unit=$properties awk -v moving="$moving" -v shared="$shared" -v unmounted="${unmounted:-closed}" '
     function is_started(at, options,    name) {
       name = substr(at, 2); gsub(/\//, "-", name)
       return options ~ /x-systemd[.](automount|wanted-by|required-by)/ || at ~ /^\/var\/lib\/postgresql|[^A-Za-z0-9_\/]/ ||
@@ -50,7 +51,7 @@ mount_classes() {
       while ((getline < "/etc/fstab") > 0) if ($1 !~ /^#/ && !($2 in class))
         for (i in own) if ($3 ~ remote || (index($1 "/", own[i] "/") == 1 && is_started($2, $4))) class[$2] = "opaque"
       for (i in own) if (own[i] in device) for (at in device) if (device[at] == device[own[i]]) class[at] = "opaque"
-      for (i in own) class[own[i]] = (own[i] in device) ? "inside" : "closed"
+      for (i in own) class[own[i]] = (own[i] in device) ? "inside" : unmounted
       for (i in common) class[common[i]] = "closed"
       for (at in class) print class[at] ":" at
       if (suspended) print "suspended"
