@@ -128,9 +128,11 @@ class CopyFunctionsTest {
       """)
   void aFailedSwitchLeavesTheServicesOnTheOldDirectories(String fault, String message)
       throws IOException {
-    String script = "copy\n%s\nfails switch\n%scat root/db/table root/www/index";
+    String script =
+        "copy\n%s\nfails switch\n%scat root/db/table root/www/index"
+            .formatted(fault, RUNS_AS_BEFORE);
 
-    assertThat(run(script.formatted(fault, RUNS_AS_BEFORE)))
+    assertThat(run(script))
         .contains(message)
         .endsWith("The services run on the old directories again.\nfirst\npage");
   }
