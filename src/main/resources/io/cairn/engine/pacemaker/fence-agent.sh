@@ -37,8 +37,11 @@ give_way() {
 }
 
 # Pacemaker retries immediately and forever: without a pause that would keep a CPU busy. No pause if watchdog fencing follows.
+# timeout(1) leaves the process group that Pacemaker kills (lib/common/mainloop.c, child_kill_helper): without a limit of its
+# own, an abandoned call could power the node off after it has rejoined.
 power_off() {
-  eval "timeout $limit $command --action=off" && return
+  [ "$limit" = 0 ] || command="timeout $limit $command"
+  eval "$command --action=off" && return
   status=$?
   [ "$limit" != 0 ] || sleep 5
   return $status
@@ -50,6 +53,9 @@ monitor() {
   case $command in *--plug=*) ;; *) eval "exec $command --action=monitor" ;; esac
   case $(eval "$command --action=status") in *'Status: ON' | *'Status: OFF') ;; *) return 1 ;; esac
 }
+
+# All I/O waits for fencing, and on a saturated node the agent would time out behind the monitors of many resources.
+renice --priority -15 $$ > /dev/null 2>&1
 
 case $action in
   off | reboot) give_way; power_off ;;

@@ -76,6 +76,16 @@ class FenceAgentTest {
         .isEqualTo(new Ended(exit, List.of("status")));
   }
 
+  /** The fifth field of proc_pid_stat(5) is the process group. */
+  @Test
+  void theCallHasPriorityAndEndsWithItsProcessGroup() throws Exception {
+    program("renice", "echo \"renice $2\" >> calls");
+    String group = Files.readString(Path.of("/proc/self/stat")).split(" ")[4];
+
+    assertThat(cut("a", "", "cut -d ' ' -f 5 /proc/$$/stat >> calls").calls())
+        .containsExactly("renice -15", "off", group);
+  }
+
   private Ended cut(String node, String more, String board) throws Exception {
     return run("action=off\ncommand=board\nof=" + node + "\n" + more, board);
   }
