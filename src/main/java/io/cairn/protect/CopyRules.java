@@ -54,7 +54,7 @@ record CopyRules(CopiedStack stack, Context context) {
 
   private List<String> ofDirectories() {
     MountInspection seen =
-        new MountInspection(stack.mounts().getFirst(), context.facts(stack.source()).orElseThrow());
+        new MountInspection(stack.mount(), context.facts(stack.source()).orElseThrow());
     return Stream.concat(seen.obstacles().stream(), stack.undeclaredUsers(seen)).toList();
   }
 

@@ -22,7 +22,7 @@ public final class LeftBehind {
 
   private LeftBehind(Protection stack, NodeFacts source) {
     this.stack = stack;
-    this.seen = new MountInspection(stack.mounts().getFirst(), source);
+    this.seen = new MountInspection(stack.mount(), source);
   }
 
   /** None for a cluster without the key {@code protect}. */
@@ -40,7 +40,7 @@ public final class LeftBehind {
   }
 
   private Location place() {
-    return Location.on(stack.source(), stack.mounts().getFirst());
+    return Location.on(stack.source(), stack.mount());
   }
 
   /** One text for all, if there are any. */
@@ -53,7 +53,7 @@ public final class LeftBehind {
         seen.jobs(units()).stream().filter(job -> !job.isGuarded()).map(ScheduledJob::place);
     Stream<String> unknown =
         Stream.of("unknown jobs: the search did not finish").filter(_ -> seen.mayHaveOtherJobs());
-    String mount = stack.mounts().getFirst();
+    String mount = stack.mount();
     return listed(Stream.concat(open, unknown))
         .map(
             jobs ->

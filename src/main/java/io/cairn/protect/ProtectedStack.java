@@ -56,10 +56,6 @@ record ProtectedStack(
     return new DevicePath(Probe.pathBelow(resource, source, cluster));
   }
 
-  String mount() {
-    return fileSystem.mount();
-  }
-
   String tag() {
     return SnapshotTags.cluster(cluster.name());
   }

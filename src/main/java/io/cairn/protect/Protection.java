@@ -61,6 +61,11 @@ sealed interface Protection permits ProtectedStack, CopiedStack {
     return fileSystems().stream().map(FileSystem::mount).toList();
   }
 
+  /** The first mount point, which stands for all in the guard of a job. */
+  default String mount() {
+    return mounts().getFirst();
+  }
+
   /** The directory on the source with the former settings, and the markers of the stages. */
   default String record() {
     return DrbdPaths.protection(name());

@@ -123,7 +123,7 @@ class CopyFunctionsTest {
       textBlock =
           """
       before_stop() { head -c 12M /dev/urandom > root/www/large; } | No space left
-      progress() { exec 7< root/www/index; }                       | root/www is still in use
+      progress() { case $1 in stop*) exec 7< root/www/index ;; esac; } | root/www is still in use
       progress() { case $1 in *rest*www) was_equal() { date > "$from/late"; } ;; esac; } | Another program writes to root/www
       """)
   void aFailedSwitchLeavesTheServicesOnTheOldDirectories(String fault, String message)
