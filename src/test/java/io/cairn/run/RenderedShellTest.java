@@ -82,7 +82,7 @@ class RenderedShellTest {
           new Exclusion(
               "SC2154",
               "\\$(moving|shared|accepted|node_specific)\\b",
-              "moving=$mount shared='' accepted='' node_specific='' data_paths"));
+              "moving=$mounts shared='' accepted='' node_specific='' data_paths"));
 
   /** Where each distinct script was first seen, by its text. */
   private final Map<String, String> origins = new HashMap<>();
