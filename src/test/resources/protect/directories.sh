@@ -57,6 +57,6 @@ describe() (
   cd "$1" || exit
   find . -mindepth 1 ! -type d -printf '%p %y %m %U %G %s %T@ %n %l\n' -o -printf '%p %m %U %G\n' | sort
   find . -type f -exec cksum {} + | sort
-  getfacl --recursive --skip-base .
+  find . ! -type l -print0 | sort -z | xargs -0 getfacl --skip-base
   stat --format='%a %u %g' .
 )
