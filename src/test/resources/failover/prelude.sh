@@ -13,7 +13,7 @@ for name in attrd_updater cibadmin crm_attribute crm_failcount crm_mon crm_node 
   eval "$name() { tool $name \"\$@\"; }"
 done
 for name in install logger mkdir modprobe progress renice sync touch; do eval "$name() { :; }"; done
-for name in cat grep ls mv rm sed tail tr; do eval "$name() { /usr/bin/$name \"\$@\"; }"; done
+for name in awk cat grep ls mv rm sed tail tr; do eval "$name() { /usr/bin/$name \"\$@\"; }"; done
 # no function can have these names
 for name in corosync-cmapctl corosync-qdevice-tool corosync-quorumtool; do alias "$name=tool $name"; done
 # a file is recent until the model removes it

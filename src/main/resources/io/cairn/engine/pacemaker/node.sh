@@ -137,21 +137,29 @@ offer_failback() {
   fi
 }
 
-# The shell reads a byte at a time, so a pass over /proc/drbd for each resource would grow with the square of their number.
+# Prints "RESOURCE PEER ROLES" for those of $resources that are in sync, in their order. The shell reads a byte at a time,
+# so with read_state a report would grow with the square of their number.
 list_in_sync() {
-  in_sync=''
-  [ ! -e /proc/drbd ] || while read -r key rest; do
-    case $rest in 'cs:Connected '*' ds:UpToDate/UpToDate '*) in_sync="$in_sync|$key$rest" ;; esac
-  done < /proc/drbd
+  [ ! -e /proc/drbd ] || awk -v resources="$resources" -v self="$self" '
+    $2 == "cs:Connected" && $4 == "ds:UpToDate/UpToDate" { roles[$1 + 0] = $3 }
+    END {
+      count = split(resources, names, " ")
+      for (i = 1; i <= count; i++) {
+        file = "/etc/drbd.d/" names[i] ".res"; minor = peer = ""
+        while ((getline < file) > 0) {
+          if ($1 == "device" && minor == "") minor = $NF + 0
+          if ($1 == "on" && $2 != self) peer = $2
+        }
+        close(file)
+        if (peer != "" && minor in roles) print names[i], peer, roles[minor]
+      }
+    }' /proc/drbd
 }
 
 # Whether report_replica would have changed nothing at the time of list_in_sync. No ban, proof or replica attribute is
 # ever written from that list, which may be seconds old.
-is_reported_in_sync() {
-  read_config
-  case $in_sync in *"|$minor:"*) ;; *) return 1 ;; esac
-  state=${in_sync#*"|$minor:"} replica=uptodate
-  state=${state%%|*}
+is_reported_in_sync() { # PEER ROLES
+  peer=$1 state="cs:Connected $2 ds:UpToDate/UpToDate " replica=uptodate
   read_proof
   [ "$proof" = connected ] && is_published "cairn-replica-$resource" uptodate
 }
@@ -171,10 +179,16 @@ renew_proofs() { [ ! -e "$run/member" ] || echo "$since_boot" > "$run/member"; }
 # Never fails: the attributes are the result.
 report() {
   ping_all
-  list_in_sync
+  # shellcheck disable=SC2046
+  set -- $(list_in_sync)
   for resource in $resources; do
     [ -e "/etc/drbd.d/$resource.res" ] || continue
-    is_reported_in_sync || report_replica
+    if [ $# -ge 3 ] && [ "$1" = "$resource" ]; then
+      is_reported_in_sync "$2" "$3" || report_replica
+      shift 3
+    else
+      report_replica
+    fi
     # a survivor that starts many resources can need minutes for a report; but expired proofs must all be withdrawn first
     ! is_monitored || renew_proofs
     lift_ban_if_in_sync
