@@ -26,6 +26,7 @@ mkdir "$record"
 echo "$mounts" > "$record/directories"
 
 progress() { :; }
+journalctl() { :; }
 before_stop() { :; }
 
 systemctl() {

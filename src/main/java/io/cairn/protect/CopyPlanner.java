@@ -221,17 +221,19 @@ record CopyPlanner(CopiedStack stack, Context context) {
             .runs(stack.unmarkPeer())
             .needs(SWITCHED)
             .build();
+    // an interrupted switch may have left them, and they permit a copy over the data (copy.sh)
+    List<String> markers = stack.mounts().stream().map(mount -> mount + "/.cairn-copy").toList();
     Step.Builder source =
         step("finish", stack.source())
             .says("Remove the lists of the copied files", "the copy is complete")
             .runs(
                 Command.script(
                     """
-                    rm -f /etc/systemd/system/*.d/protect-%s.conf %2$s/list:*
+                    rm -f /etc/systemd/system/*.d/protect-%s.conf %2$s/list:* %3$s
                     systemctl daemon-reload
                     : > %2$s/protected
                     sync --file-system /etc/systemd/system /var/lib/cairn"""
-                        .formatted(stack.name(), stack.record())))
+                        .formatted(stack.name(), stack.record(), Shell.join(markers))))
             .needs(SWITCHED);
     Stream.concat(stack.fileSystems().stream(), stack.services().stream())
         .forEach(

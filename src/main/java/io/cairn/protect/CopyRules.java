@@ -76,7 +76,12 @@ record CopyRules(CopiedStack stack, Context context) {
     return Finding.error(Code.PROTECT_REFUSED)
         .at(Location.on(stack.source(), stack.names()))
         .saw(cause, "")
-        .because("Only this server has the data.", "Remove the cause, then: cairn plan");
+        .because(
+            "Only this server has the data.",
+            "Remove the cause, then: cairn plan"
+                + (CopyEngine.stage(context) == CopyStage.SWITCHING
+                    ? "\nThe services may be stopped. To start them on the old directories: cairn protect --undo"
+                    : ""));
   }
 
   Finding unfinished() {

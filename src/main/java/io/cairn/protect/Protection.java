@@ -3,6 +3,7 @@ package io.cairn.protect;
 import io.cairn.contract.Context;
 import io.cairn.contract.step.Command;
 import io.cairn.contract.step.Step;
+import io.cairn.contract.timeout.KillReport;
 import io.cairn.engine.drbd.plan.ResourceView;
 import io.cairn.engine.drbd.state.DeclaredResources;
 import io.cairn.engine.drbd.state.DrbdPaths;
@@ -132,8 +133,15 @@ sealed interface Protection permits ProtectedStack, CopiedStack {
             .with(
                 "services", services().stream().map(Service::unit).collect(Collectors.joining(" ")))
             .text()
-        + script("services.sh").text()
+        + serviceLibrary()
         + "\n";
+  }
+
+  /** The text of services.sh, without its inputs. */
+  static String serviceLibrary() {
+    return script("services.sh")
+        .withShell("reportedStop", KillReport.around("systemctl stop -- \"$@\"").indent(2).strip())
+        .text();
   }
 
   static Script script(String name) {

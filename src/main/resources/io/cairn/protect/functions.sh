@@ -26,7 +26,7 @@ keep_fstab_retired() { [ ! -e "$record/switching" ] || retire_fstab; }
 # shellcheck disable=SC2086 # lists of units
 stop_and_unmount() {
   running=$(running_units)
-  [ -z "$running" ] || systemctl stop -- $running
+  stop_units $running
   ! is_mounted || umount -- "$mount" || {
     fuser --verbose --mount "$mount" >&2 || true
     resume "$mount is in use"

@@ -29,6 +29,11 @@ running_units() {
   done
 }
 
+stop_units() { # UNIT...
+  [ $# != 0 ] || return 0
+  @reportedStop@
+}
+
 record_services() {
   replace "$record/units" all_units
   replace "$record/running" running_units

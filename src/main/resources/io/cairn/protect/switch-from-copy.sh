@@ -21,7 +21,8 @@ else
     # No restart of a service may mount them during the copy. The link leads nowhere once this shell is killed.
     ln -s -f -n "/proc/$$" "$scratch.held"
     progress 'stopping the services'
-    echo "$running" | xargs --no-run-if-empty systemctl stop --
+    # shellcheck disable=SC2086 # a list of units
+    stop_units $running
     systemctl stop -- @mountUnits@
     for_each copy_rest_back
     trap - EXIT

@@ -13,7 +13,8 @@ fi
   require_mount
   systemctl daemon-reload
   progress 'stopping the services'
-  running_units | xargs --no-run-if-empty systemctl stop --
+  # shellcheck disable=SC2046 # a list of units
+  stop_units $(running_units)
   # first, so that no job can open a file any more
   for_each set_aside
   for_each copy_kept

@@ -84,10 +84,14 @@ class ProtectDirectoriesTest {
 
   /** With a resource file on the source, and these files in its record. */
   private Context atStage(String markers) throws IOException {
+    return atStage(markers, text -> text);
+  }
+
+  private Context atStage(String markers, UnaryOperator<String> cluster) throws IOException {
     String recorded = Files.readString(PlanCasesTest.CASES.resolve("protect/base.txt"));
     String resourceFiles = recorded.substring(0, recorded.indexOf("= drbd:node"));
     return declared(
-        text -> text,
+        cluster,
         text ->
             text.replace("| files\n", markers.replaceAll("(\\S+) ?", "| $1\n")) + resourceFiles);
   }
@@ -223,6 +227,17 @@ class ProtectDirectoriesTest {
         context.start(context.cluster().layer(new LayerName("postgresql")), new NodeName("db2"));
 
     assertThat(context.obstacle(start).isPresent()).isEqualTo(isRefused);
+  }
+
+  @Test
+  void aRefusalDuringTheSwitchSaysHowToStartTheServices() throws IOException {
+    Context context =
+        atStage("directories switching", text -> text.replace("type: ext4", "type: btrfs"));
+
+    assertThat(Planner.plan(context).findings())
+        .filteredOn(finding -> finding.code().equals("PROTECT-02"))
+        .isNotEmpty()
+        .allMatch(finding -> finding.correction().endsWith("cairn protect --undo"));
   }
 
   @Test

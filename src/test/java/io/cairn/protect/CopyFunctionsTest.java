@@ -2,6 +2,7 @@ package io.cairn.protect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.step.StepWarning;
 import io.cairn.proposal.MountInspection;
 import io.cairn.provider.lab.local.LocalCommand;
 import java.io.IOException;
@@ -58,7 +59,7 @@ class CopyFunctionsTest {
         String.join(
             "\n",
             Files.readString(Path.of("src/test/resources/protect/directories.sh")),
-            Protection.script("services.sh").text(),
+            Protection.serviceLibrary(),
             Protection.script("copy.sh").text(),
             STEPS,
             script);
@@ -167,6 +168,18 @@ class CopyFunctionsTest {
         fails mountpoint -q root/db; [ -e running ]; cat root/db/table root/www/index""";
 
     assertThat(run(script)).isEqualTo("again\nlater");
+  }
+
+  @Test
+  void bothSwitchesReportAServiceThatSystemdHasKilled() throws IOException {
+    String script =
+        """
+        journalctl() { echo "systemd[1]: app.service: Failed with result 'timeout'."; }
+        copy; switch; copy_back; switch_back""";
+
+    assertThat(StepWarning.in(run(script)))
+        .hasSize(2)
+        .allMatch(warning -> warning.contains("was killed: app.service"));
   }
 
   @Test

@@ -35,7 +35,7 @@ class SwitchFunctionsTest {
 
   private String run(String format, String script) {
     String functions =
-        Protection.script("services.sh").text()
+        Protection.serviceLibrary()
             + "\n"
             + Protection.script("functions.sh").text().replace("/etc/fstab", "./fstab");
     LocalCommand.Result result =
