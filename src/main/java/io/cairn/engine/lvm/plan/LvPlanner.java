@@ -103,7 +103,7 @@ final class LvPlanner {
   }
 
   private String why(ExtentAllocation allocation) {
-    return whyMade() + "; " + allocation.sum() + ", " + allocation.left() + " free";
+    return whyMade() + "; " + allocation.summary();
   }
 
   private boolean isHidden() {

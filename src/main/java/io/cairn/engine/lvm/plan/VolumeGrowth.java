@@ -197,7 +197,7 @@ public record VolumeGrowth(VgLayers layers, NodeName node, Context context, LvmF
 
   private String left() {
     return ExtentAllocation.of(layers, node, context, facts)
-        .map(allocation -> "; " + allocation.sum() + ", " + allocation.left() + " free")
+        .map(allocation -> "; " + allocation.summary())
         .orElse("");
   }
 

@@ -190,6 +190,15 @@ public record ExtentAllocation(
 
   /** The sum, as in {@code 2560 for data + 3 for the metadata spare = 2563 extents ...}. */
   public String sum() {
-    return sum(needs) + " = " + needed() + " of " + capacity.total() + " in " + group;
+    return sum(needs) + " = " + total();
+  }
+
+  /** For the step of each volume, where the terms of many volumes would fill the plan. */
+  public String summary() {
+    return (needs.size() <= 8 ? sum() : "all volumes take " + total()) + ", " + left() + " free";
+  }
+
+  private String total() {
+    return needed() + " of " + capacity.total() + " in " + group;
   }
 }

@@ -46,6 +46,18 @@ class ExtentAllocationTest {
   }
 
   @Test
+  void aStepDoesNotListTwentyVolumes() {
+    StringBuilder layers = new StringBuilder(GROUP);
+    for (int i = 1; i <= 20; i++) {
+      layers.append("app%d: { type: lv, over: VG1, size: 16M }\n".formatted(i));
+    }
+
+    assertThat(room(Nodes.blank(layers.toString()), "VG1").summary())
+        .isEqualTo(
+            "all volumes take 80 extents (320 MiB) of 4606 extents (18.0 GiB) in VG1, 4526 extents (17.7 GiB) free");
+  }
+
+  @Test
   void comesToTheSameWhenItIsThere() {
     Stack applied = Nodes.applied(Nodes.APPLIED, "2.03.16");
     for (String group : List.of("VG1", "DRBDVG")) {
