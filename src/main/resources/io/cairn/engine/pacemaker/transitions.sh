@@ -40,14 +40,14 @@ is_under_way() { # UNIT
   read_spare_time
   read_limits "$1"
   read_transition "$1"
-  overdue=''
+  overdue='' elapsed=$((now - ${phase_began:-0} - ${suspension:-0}))
   # only a cap that the cluster file does not declare grows
   case $capped in *start*) [ $spare_start -le 0 ] || start_limit=$((start_limit + spare_start)) ;; esac
   case $capped in *stop*) [ $spare_stop -le 0 ] || stop_limit=$((stop_limit + spare_stop)) ;; esac
   case $phase in
-    starting) [ $((now - phase_began)) -ge "${start_limit:-540}" ] || return 0; overdue=$start_limit ;;
-    stopping) [ $((now - phase_began)) -ge "${stop_limit:-240}" ] || return 0; overdue=$stop_limit ;;
-    lingering) [ $((now - phase_began)) -lt "${stop_limit:-240}" ] || overdue=$stop_limit ;;
+    starting) [ $elapsed -ge "${start_limit:-540}" ] || return 0; overdue=$start_limit ;;
+    stopping) [ $elapsed -ge "${stop_limit:-240}" ] || return 0; overdue=$stop_limit ;;
+    lingering) [ $elapsed -lt "${stop_limit:-240}" ] || overdue=$stop_limit ;;
   esac
   return 1
 }
@@ -91,12 +91,15 @@ advances() { # start|stop
 supervise() { # start|stop SECONDS
   {
     read_clock
-    begun=$now advanced=$now written=''
+    begun=$now advanced=$now written='' suspension=0
     while sleep 15 2> /dev/null && kill -0 $$ 2> /dev/null; do
+      previous_round=$now
       read_clock
       read_state
+      # nothing can advance while DRBD waits for fencing, and a failed stop would fence the only current replica
+      ! is_suspended || { suspension=$((suspension + now - previous_round)) advanced=$now; continue; }
       if advances "$1" && ! is_disk_hung; then advanced=$now; fi
-      [ $((now - begun)) -ge "$2" ] && [ $((now - advanced)) -ge 60 ] || continue
+      [ $((now - begun - suspension)) -ge "$2" ] && [ $((now - advanced)) -ge 60 ] || continue
       say crit "the $1 has taken $((now - begun)) s, and does not advance"
       give_up
       kill -s KILL -- -$$ 2> /dev/null || kill -s KILL $$

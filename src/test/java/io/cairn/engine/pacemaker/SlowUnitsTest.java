@@ -123,12 +123,27 @@ class SlowUnitsTest {
     assertThat(calls.contains("systemctl kill --signal=KILL -- db.service")).isEqualTo(kills);
   }
 
+  /** The stop begins at second 1000, and the last round that sees the suspension is at 2900. */
+  @Test
+  void suspendedIoCountsNeitherAgainstAUnitNorAgainstTheStop() throws Exception {
+    node.drbd("cs:WFConnection ro:Primary/Unknown ds:UpToDate/DUnknown C s---F-");
+
+    assertThat(endlessStop("stop", "[ $up != 2900.00 ] || sed -i s/s---F-/r-----/ proc/drbd"))
+        .containsOnlyOnce("systemctl kill --signal=KILL -- db.service")
+        .anyMatch(call -> call.endsWith("the stop has taken 2800 s, and does not advance"));
+  }
+
   private List<String> endlessStop(String state) throws Exception {
+    return endlessStop(state, "");
+  }
+
+  private List<String> endlessStop(String state, String eachRound) throws Exception {
     part(state, "12", 0, 5);
     node.clock(1000);
     node.program(
         "sleep",
-        "[ -e supervisor ] || echo $PPID > supervisor; read -r up _ < proc/uptime; echo $((${up%.*} + 100)).00 > proc/next; mv proc/next proc/uptime");
+        "[ -e supervisor ] || echo $PPID > supervisor; read -r up _ < proc/uptime; echo $((${up%.*} + 100)).00 > proc/next; mv proc/next proc/uptime\n"
+            + eachRound);
 
     assertThat(node.run("stack.sh", "stop")).isEqualTo(137);
 
