@@ -23,5 +23,5 @@ measure ./cairn status --exit-code --lab -f "$file" > /dev/null
 before=$(on db1 counters)
 took=$(measure ./cairn status --exit-code --lab -f "$file")
 on db1 "status $before"
-on db1 monitors
+on db1 'monitors r0 /var/lib/postgresql 10.1.0.30'
 echo "the status took $took ms"

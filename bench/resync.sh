@@ -22,11 +22,11 @@ END
 on() { timeout 600 ssh -n -F "$labs/bench-resync/ssh_config" "$@"; }
 
 # Emulated nodes cannot fill 1 Gbit/s or a hard disk of 120 MiB/s. So both, and the rates that Cairn has chosen, are divided by 30.
-scale_rates() {
-  for node in n1 n2; do
-    on $node "drbdsetup disk-options 0 $(on $node drbdsetup show r0 |
-      awk '$1 ~ /^(resync|c-max|c-min)-rate$/ { printf "--%s=%d ", $1, $2 / 30 }')"
-  done
+# The lab's NICs report no speed, so Cairn has chosen for 1 Gbit/s, which 33 Mbit/s stand for; its ceiling follows the link.
+scale_rates() { # MBIT
+  options=$(awk -v link="$1" '$1 == "c-max-rate" { $2 *= link / 33 }
+    $1 ~ /^((resync|c-max|c-min)-rate|c-fill-target)$/ { printf "--%s=%d ", $1, $2 / 30 }' "$own/chosen")
+  for node in n1 n2; do on $node "drbdsetup disk-options 0 $options"; done
 }
 # field 48 is KiB/s (fio(1), terse output, version 3)
 writes() {
@@ -41,6 +41,7 @@ resync_rate() { # KiB/s
 row() { # TEXT MBIT MIB: the link and the disks
   measure ./cairn lab link delay n1 n2 --ms 0 --mbit "$2" -f "$file" > /dev/null
   for node in n1 n2; do throttle bench-resync $node 0 "$3" data; done
+  scale_rates "$2"
   limit=$(($2 * 122 < $3 * 1024 ? $2 * 122 : $3 * 1024))
   alone=$(application)
   on n2 drbdadm resume-sync r0
@@ -56,7 +57,8 @@ measure ./cairn apply --yes --lab -f "$file" > /dev/null
 writes --size=320M > /dev/null
 # the replicas are equal, so only checksums would cross the link
 for node in n1 n2; do on $node 'sed -i /csums-alg/d /etc/drbd.d/r0.res; drbdadm adjust r0'; done
-scale_rates
+on n1 drbdsetup show r0 > "$own/chosen"
+scale_rates 33
 on n2 'drbdadm invalidate r0; until grep -q SyncTarget /proc/drbd; do sleep 1; done; drbdadm pause-sync r0'
 row 'the link is slower' 33 13
 row 'the disks are slower' 66 4

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs on a lab node for bench/run node. The counts are those of the whole node, so that work done by daemons is included.
+# Runs on a lab node for bench/run node and twenty. The counts are those of the whole node, so that work done by daemons is included.
 set -eu
 read -r node < /proc/sys/kernel/hostname
 
@@ -25,19 +25,20 @@ monitor() { # AGENT SECONDS [PARAMETER=VALUE]...
 }
 
 # The intervals are those of the agents' meta-data, and for drbd that of the DRBD User's Guide 8.4.
-monitors() {
+monitors() { # RESOURCE DIRECTORY ADDRESS
   DEBIAN_FRONTEND=noninteractive apt-get -qq install --no-install-recommends resource-agents < /dev/null > /dev/null
-  version=$(ls /etc/postgresql)
   # stops Pacemaker's own monitors
   trap 'crm_attribute --name maintenance-mode --delete > /dev/null' EXIT
   crm_attribute --name maintenance-mode --update true
   crm_resource --wait
-  monitor cairn/stack 10 resource=r0
+  monitor cairn/stack 10 "resource=$1"
   monitor cairn/node 5
-  monitor linbit/drbd 30 drbd_resource=r0 CRM_meta_clone_max=2 CRM_meta_clone_node_max=1 CRM_meta_master_max=1 \
+  monitor linbit/drbd 30 "drbd_resource=$1" CRM_meta_clone_max=2 CRM_meta_clone_node_max=1 CRM_meta_master_max=1 \
     CRM_meta_master_node_max=1 CRM_meta_notify=true
-  monitor heartbeat/Filesystem 20 device=/dev/drbd0 directory=/var/lib/postgresql fstype=ext4
-  monitor heartbeat/IPaddr2 10 ip=10.1.0.30 cidr_netmask=24
+  monitor heartbeat/Filesystem 20 device=/dev/drbd0 "directory=$2" fstype=ext4
+  monitor heartbeat/IPaddr2 10 "ip=$3" cidr_netmask=24
+  [ -d /etc/postgresql ] || return 0
+  version=$(ls /etc/postgresql)
   monitor heartbeat/pgsql 30 "pgctl=/usr/lib/postgresql/$version/bin/pg_ctl" "pgdata=/var/lib/postgresql/$version/main" \
     "config=/etc/postgresql/$version/main/postgresql.conf" socketdir=/var/run/postgresql
 }
@@ -46,5 +47,5 @@ case $1 in
   counters) counters ;;
   status) report "$node during a status and a login" "$2 $3" ;;
   idle) before=$(counters); sleep 60; report "$node, an idle minute" "$before" ;;
-  monitors) monitors ;;
+  monitors) monitors "$2" "$3" "$4" ;;
 esac

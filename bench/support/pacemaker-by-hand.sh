@@ -4,13 +4,15 @@
 # Sources: "Clusters from Scratch" (Pacemaker 2.1), "The DRBD User's Guide" for 8.4, "Integrating DRBD with Pacemaker clusters".
 # usage: pacemaker-by-hand.sh SSH_CONFIG bmc|watchdog BMC_PASSWORD [COUNT]
 # With COUNT, that many services of scenarios/fixtures/apps.sh, each on a logical volume, replace log.service,
-# and the timeouts suit an emulated CPU with that many agents.
+# and the timeouts and monitor intervals suit an emulated CPU with that many agents.
 set -eu
 config=$1
 fencing=$2
 password=$3
 apps=${4:-}
 patience=${apps:+300s}
+# the two roles of a clone need different intervals
+interval=${apps:+120s} unpromoted_interval=${apps:+121s}
 case $fencing in
   bmc) packages=fence-agents daemons='corosync pacemaker' quorum='two_node: 1' boards='board-db1 board-db2' ;;
   watchdog) packages='sbd corosync-qdevice' daemons='corosync corosync-qdevice pacemaker' boards='' quorum='device {
@@ -77,8 +79,8 @@ resources() {
         <operations>
           <op id="drbd-start$n" name="start" interval="0s" timeout="240s"/>
           <op id="drbd-stop$n" name="stop" interval="0s" timeout="100s"/>
-          <op id="drbd-monitor-promoted$n" name="monitor" interval="29s" role="Promoted"/>
-          <op id="drbd-monitor$n" name="monitor" interval="31s" role="Unpromoted"/>
+          <op id="drbd-monitor-promoted$n" name="monitor" interval="${interval:-29s}" role="Promoted"/>
+          <op id="drbd-monitor$n" name="monitor" interval="${unpromoted_interval:-31s}" role="Unpromoted"/>
         </operations>
       </primitive>
     </clone>
@@ -89,17 +91,17 @@ resources() {
           <nvpair id="fs-directory$n" name="directory" value="$directory"/>
           <nvpair id="fs-type$n" name="fstype" value="ext4"/>
         </instance_attributes>
-        <operations><op id="fs-monitor$n" name="monitor" interval="20s" timeout="${patience:-40s}"/></operations>
+        <operations><op id="fs-monitor$n" name="monitor" interval="${interval:-20s}" timeout="${patience:-40s}"/></operations>
       </primitive>
       <primitive id="ip$n" class="ocf" provider="heartbeat" type="IPaddr2">
         <instance_attributes id="ip-set$n">
           <nvpair id="ip-address$n" name="ip" value="$address"/>
           <nvpair id="ip-prefix$n" name="cidr_netmask" value="24"/>
         </instance_attributes>
-        <operations><op id="ip-monitor$n" name="monitor" interval="30s"/></operations>
+        <operations><op id="ip-monitor$n" name="monitor" interval="${interval:-30s}"/></operations>
       </primitive>
       <primitive id="log$n" class="systemd" type="$unit">
-        <operations><op id="log-monitor$n" name="monitor" interval="60s"/></operations>
+        <operations><op id="log-monitor$n" name="monitor" interval="${interval:-60s}"/></operations>
       </primitive>
     </group>
 END
@@ -212,12 +214,12 @@ $(board db2 0s)
 $(for_each constraints)
 $(for id in $boards; do echo "    <rsc_location id='$id-elsewhere' rsc='$id' node='${id#board-}' score='-INFINITY'/>"; done)
   </constraints>
-  <rsc_defaults><meta_attributes id="defaults"><nvpair id="stickiness" name="resource-stickiness" value="200"/></meta_attributes></rsc_defaults>
 </configuration>
 FILE
 ${patience:+crm_attribute --type op_defaults --name timeout --update $patience}
 cibadmin --modify --allow-create --scope configuration --xml-file /root/stock.xml
 $(for_each started)
+crm_attribute --type rsc_defaults --name resource-stickiness --update 200
 crm_resource --wait --timeout=1800
 for board in $boards; do
   # the agents' metadata is waited for only some seconds, which an emulated node may not meet
