@@ -342,6 +342,7 @@ public enum Code implements MessageCode {
   NET_BOND_DEGRADED("NET-12", POSSIBLE, "Bond is degraded"),
   NET_CANNOT_LINK("NET-13", POSSIBLE, "Bond or VLAN cannot be configured"),
   NET_BOND_DIFFERS("NET-14", POSSIBLE, "Running bond differs from the cluster file"),
+  NET_LEASED_ADDRESS("NET-15", POSSIBLE, "Address is a lease"),
 
   NODE_UNREACHABLE("NODE-01", POSSIBLE, "Node unreachable"),
   NODE_NOT_ROOT("NODE-02", POSSIBLE, "No root privileges"),
@@ -382,6 +383,7 @@ public enum Code implements MessageCode {
   NODE_OMITTED_LAYER_DOWN("NODE-44", POSSIBLE, "A layer that the cluster file omits has failed"),
   NODE_OMITTED_LAYERS_UNCHECKED(
       "NODE-45", POSSIBLE, "The layers that the cluster file omits were not checked"),
+  NODE_NO_TIME_SERVER("NODE-46", POSSIBLE, "systemd-timesyncd has reached no time server"),
 
   NOTIFY_NOT_WATCHING("NOTIFY-01", POSSIBLE, "The watcher for alerts is not running"),
   NOTIFY_UNDELIVERED("NOTIFY-02", POSSIBLE, "Alerts cannot be delivered"),

@@ -27,6 +27,9 @@ final class ClockRules {
       if (clocks.adjustment(node).orElse(null) instanceof Clocks.Adjustment.Step(var jump)) {
         findings.add(turning(node, jump));
       }
+      if (context.facts(node).filter(TimeFacts::awaitsTimesyncd).isPresent()) {
+        findings.add(withoutServer(node));
+      }
     }
     if (order.size() > 1) {
       NodeName behind = order.getFirst();
@@ -37,6 +40,15 @@ final class ClockRules {
       }
     }
     return findings;
+  }
+
+  private static Finding withoutServer(NodeName node) {
+    return Finding.warning(Code.NODE_NO_TIME_SERVER)
+        .at(Location.of(node))
+        .saw("the clock has not been synchronized since the boot", "")
+        .because(
+            "The nodes' clocks can drift apart.",
+            "Check 'timedatectl timesync-status' on the node. To let the nodes follow each other instead, install chrony on each, and then:\n  cairn apply");
   }
 
   private static Duration ahead(Clocks clocks, NodeName node) {

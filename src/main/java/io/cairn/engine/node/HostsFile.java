@@ -44,6 +44,10 @@ final class HostsFile {
     return new HostsFile(text.lines().toList());
   }
 
+  static boolean hasBlock(String text) {
+    return text.contains("# BEGIN Cairn");
+  }
+
   /** Cairn's block for that node. */
   static ManagedFile block(
       Cluster cluster, NodeName self, HostsFile existing, UnmanagedNames unmanaged) {

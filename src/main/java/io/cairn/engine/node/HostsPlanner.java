@@ -47,7 +47,7 @@ final class HostsPlanner {
     Optional<String> move = move(cluster.node(node), existing).filter(_ -> isManaged);
     Step.Builder step =
         Step.node("hosts", "write", node)
-            .mark(text.contains("# BEGIN Cairn") ? PlanSymbol.CHANGE : PlanSymbol.CREATE)
+            .mark(HostsFile.hasBlock(text) ? PlanSymbol.CHANGE : PlanSymbol.CREATE)
             .says("Add all nodes to /etc/hosts", move.orElseGet(() -> why(node, loopback)))
             .effect(move.isPresent() ? Effect.DISRUPTIVE : Effect.SAFE);
     if (loopback) {

@@ -35,7 +35,7 @@ public record NodeNeeds(List<Engine> engines) {
   /** The required packages that are not installed. */
   SequencedSet<String> missing(Cluster cluster, NodeName node, NodeFacts facts) {
     SequencedSet<String> packages = packages(cluster, node, Distribution.orDebian(facts.system()));
-    if (TimeFacts.read(facts).keeper() instanceof TimeFacts.Keeper.Chrony) {
+    if (TimeFacts.read(facts).keeper(facts) instanceof TimeFacts.Keeper.Chrony) {
       packages.add(CHRONY);
     }
     packages.removeIf(facts.system().packages()::containsKey);

@@ -145,7 +145,7 @@ final class NodeRules {
                         + " that provides them")
                 .because(
                     "The layers on this node need these packages.",
-                    "Look at /etc/apt/sources.list.d/, and then:\n  apt-get update && apt-cache policy "
+                    "Look at /etc/apt/sources.list and sources.list.d/, replace a 'cdrom:' source with a mirror, and then:\n  apt-get update && apt-cache policy "
                         + String.join(" ", without)));
   }
 

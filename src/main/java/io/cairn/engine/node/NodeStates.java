@@ -39,7 +39,7 @@ final class NodeStates {
             .adjustment(node)
             .filter(adjustment -> !adjustment.jump().isZero())
             .map(adjustment -> wrong(node, adjustment))
-            .orElseGet(() -> time(node, TimeFacts.read(facts.get()))));
+            .orElseGet(() -> time(node, facts.get())));
   }
 
   private static NodeState system(
@@ -92,8 +92,12 @@ final class NodeStates {
         List.of());
   }
 
-  private static NodeState time(NodeName node, TimeFacts time) {
-    return switch (time.keeper()) {
+  private static NodeState time(NodeName node, NodeFacts facts) {
+    TimeFacts time = TimeFacts.read(facts);
+    return switch (time.keeper(facts)) {
+      case TimeFacts.Keeper.Other(var service) when TimeFacts.awaitsTimesyncd(facts) ->
+          new NodeState(
+              node, "time", Health.OK, service + " has reached no time server", List.of());
       case TimeFacts.Keeper.Other(var service) ->
           new NodeState(node, "time", Health.OK, "synchronized by " + service, List.of());
       case TimeFacts.Keeper.Chrony _ ->

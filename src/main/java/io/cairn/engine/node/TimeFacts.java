@@ -79,16 +79,28 @@ record TimeFacts(
     record Other(String service) implements Keeper {}
   }
 
-  /** Keeps another running service; systemd-timesyncd only if it has synchronized the clock. */
-  Keeper keeper() {
+  /**
+   * Keeps another running service. An unsynchronized systemd-timesyncd is replaced only by the
+   * first apply: after a later boot without an uplink, chrony could not be downloaded either.
+   */
+  Keeper keeper(NodeFacts facts) {
     for (String other : OTHERS) {
       if (isActive(other)) {
         return new Keeper.Other(other);
       }
     }
-    return isActive("systemd-timesyncd") && timesyncd
+    boolean wasKept =
+        facts.file(NodeProbes.HOSTS).found().filter(HostsFile::hasBlock).isPresent()
+            && facts.file(ChronyConfig.PATH).found().isEmpty();
+    return isActive("systemd-timesyncd") && (timesyncd || wasKept)
         ? new Keeper.Other("systemd-timesyncd")
         : new Keeper.Chrony();
+  }
+
+  /** Whether the node relies on a systemd-timesyncd that has not set the clock since boot. */
+  static boolean awaitsTimesyncd(NodeFacts facts) {
+    TimeFacts time = read(facts);
+    return !time.timesyncd && time.keeper(facts).equals(new Keeper.Other("systemd-timesyncd"));
   }
 
   boolean isActive(String service) {

@@ -36,7 +36,7 @@ final class TimePlanner {
     ManagedFile file = ChronyConfig.file(context.cluster(), node);
     // a node that follows a clock which is yet to be set would adopt its wrong time
     Set<Condition> set = set(context);
-    switch (time.keeper()) {
+    switch (time.keeper(facts)) {
       case TimeFacts.Keeper.Other(var service) when adjustment.isPresent() ->
           steps.add(restart(node, service).needs(set).build());
       case TimeFacts.Keeper.Other _ -> {}

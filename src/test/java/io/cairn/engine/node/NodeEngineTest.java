@@ -181,6 +181,18 @@ class NodeEngineTest {
   }
 
   @Test
+  void keepsTimesyncdAfterABootWithoutAnUplink() {
+    Stack stack = fresh();
+    NODES.forEach(
+        n -> stack.node(n).file("/etc/hosts", HOSTS + "# BEGIN Cairn hosts\n# END Cairn hosts\n"));
+
+    assertThat(Stack.text(ENGINE.plan(stack.context()))).doesNotContain("chrony");
+    assertThat(ENGINE.check(stack.context())).anyMatch(it -> it.code().equals("NODE-46"));
+    assertThat(ENGINE.nodeStates(stack.context()))
+        .contains(state("n1", "time", Health.OK, "systemd-timesyncd has reached no time server"));
+  }
+
+  @Test
   void startsAChronyThatIsConfiguredAndStands() {
     Stack stack = built();
     stack.node("n2").reply("node:time", STOPPED);
