@@ -7,12 +7,15 @@ import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
 import io.cairn.contract.Engine;
 import io.cairn.contract.Engines;
+import io.cairn.engine.network.Leases;
 import io.cairn.plan.Planner;
+import io.cairn.proposal.DirectCable;
 import io.cairn.proposal.Inventory;
 import io.cairn.proposal.Proposal;
 import io.cairn.proposal.ReplicationNetwork;
 import io.cairn.proposal.Server;
 import io.cairn.proposal.ServerGroup;
+import io.cairn.proposal.foreign.ForeignServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +47,8 @@ public record InitCluster(Invocation invocation, List<String> hosts, Optional<St
   public Planner.Result run(Function<Choices, Proposal.Answers> operator) {
     ClusterSource source = invocation.source();
     source.requireNew();
-    List<Server> servers = survey();
+    List<ForeignServer> surveyed = survey();
+    List<Server> servers = surveyed.stream().map(it -> Server.of(it.ssh(), it.facts())).toList();
     invocation.reporter().say(Inventory.text(servers).replaceFirst("\n\\z", ""));
     Optional<String> obstacle = Proposal.obstacle(servers);
     if (obstacle.isPresent()) {
@@ -52,13 +56,14 @@ public record InitCluster(Invocation invocation, List<String> hosts, Optional<St
     }
     source.createChecked(Proposal.text(servers, operator.apply(choices(servers))));
     try (Session session = invocation.reading()) {
+      surveyed.forEach(
+          server -> session.reporter().findings(Leases.check(session.cluster(), server.facts())));
       return Planner.plan(session.survey());
     }
   }
 
   private Choices choices(List<Server> servers) {
-    List<ReplicationNetwork> networks =
-        servers.size() == 1 ? List.of() : ReplicationNetwork.among(servers);
+    List<ReplicationNetwork> networks = servers.size() == 1 ? List.of() : networks(servers);
     if (servers.size() > 1 && networks.isEmpty()) {
       throw new UserException(
           """
@@ -74,7 +79,19 @@ public record InitCluster(Invocation invocation, List<String> hosts, Optional<St
         networks);
   }
 
-  private List<Server> survey() {
+  private List<ReplicationNetwork> networks(List<Server> servers) {
+    List<ReplicationNetwork> networks = new ArrayList<>(ReplicationNetwork.among(servers));
+    if (servers.size() == 2 && networks.stream().allMatch(ReplicationNetwork::login)) {
+      try (Session session = new NamedServers(invocation, hosts, name).open()) {
+        new CableSearch(session, new DirectCable(servers.getFirst(), servers.getLast()))
+            .run()
+            .ifPresent(networks::addFirst);
+      }
+    }
+    return networks;
+  }
+
+  private List<ForeignServer> survey() {
     if (hosts.isEmpty() || hosts.size() > Proposal.MOST_SERVERS) {
       throw new UserException(
           "init takes one to three servers, as in: cairn init root@10.1.0.5 root@10.1.0.6");
@@ -82,8 +99,6 @@ public record InitCluster(Invocation invocation, List<String> hosts, Optional<St
     List<Engine> engines = new ArrayList<>(AllEngines.build().all());
     engines.add(new ServerGroup.Probes());
     return new NamedServers(invocation.with(new Engines(engines)), hosts, name)
-        .survey(Session::survey).stream()
-            .map(server -> Server.of(server.ssh(), server.facts()))
-            .toList();
+        .survey(Session::survey);
   }
 }

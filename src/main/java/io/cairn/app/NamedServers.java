@@ -37,11 +37,10 @@ record NamedServers(Invocation invocation, List<String> hosts, Optional<String> 
       throw new UserException(
           "which lab? Add --name LAB: the name of the cluster that it was made for.");
     }
-    ClusterFile bare = bare(targets);
-    try (Session session = invocation.reading(bare)) {
+    try (Session session = open()) {
       Observed observed = surveyor.apply(session).observed();
       List<ForeignServer> servers = new ArrayList<>();
-      List<NodeName> names = List.copyOf(bare.cluster().nodes().keySet());
+      List<NodeName> names = List.copyOf(session.cluster().nodes().keySet());
       for (int i = 0; i < targets.size(); i++) {
         String why = hosts.get(i) + ": " + observed.unreachable().get(names.get(i));
         NodeFacts facts = observed.facts(names.get(i)).orElseThrow(() -> new UserException(why));
@@ -50,6 +49,11 @@ record NamedServers(Invocation invocation, List<String> hosts, Optional<String> 
       requireNames(servers);
       return servers;
     }
+  }
+
+  /** A session whose nodes are the servers, in their order. */
+  Session open() {
+    return invocation.reading(bare(hosts.stream().map(NamedServers::target).toList()));
   }
 
   private static SshTarget target(String host) {

@@ -10,6 +10,7 @@ import io.cairn.contract.AdminStates;
 import io.cairn.contract.Context;
 import io.cairn.contract.Engine;
 import io.cairn.contract.Engines;
+import io.cairn.engine.network.Leases;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.plan.Plan;
@@ -80,6 +81,8 @@ public record ProtectServer(Invocation invocation) {
             .createChecked(proposal.text(name.orElseGet(pair::clusterName)))
             .cluster();
     invocation.reporter().findings(LeftBehind.findings(cluster, servers.getFirst().facts()));
+    servers.forEach(
+        server -> invocation.reporter().findings(Leases.check(cluster, server.facts())));
   }
 
   private static String unit(String name) {

@@ -179,7 +179,9 @@ public final class Proposal {
             + ": { type: service, unit: postgresql, packages: [postgresql], ready: 5432,");
     layers.comment("      storage: { over: " + device + ", mount: /var/lib/postgresql } }");
     layers.comment(
-        "For a floating IP, add `address: IP` to it, and the clients' network to `networks`.");
+        answers.network().filter(ReplicationNetwork::login).isPresent()
+            ? "For a floating IP in the network above, add `address: IP` to it."
+            : "For a floating IP, add `address: IP` to it, and the clients' network to `networks`.");
   }
 
   /** A volume group with its physical volumes for data and, if any, for a cache. */

@@ -25,8 +25,8 @@ import picocli.CommandLine.Parameters;
     name = "init",
     description = {
       "Writes a first cluster file for plain servers.",
-      "Surveys the disks and networks of one to three servers, and proposes one layout with its reasons. Nothing is"
-          + " changed on the servers."
+      "Surveys the disks and networks of one to three servers, and proposes one layout with its reasons. No"
+          + " configuration is changed; to find a direct cable, unused NICs are up for a minute at most."
     },
     footer = {
       "  cairn init root@10.1.0.5 root@10.1.0.6     asks a few questions and writes cluster.yaml",

@@ -100,6 +100,17 @@ final class FactsReader {
         bonding(json));
   }
 
+  /** The addresses with a finite lifetime (ip-address(8), "dynamic"); none if they are unknown. */
+  static List<IpAddress> leased(NodeFacts facts) {
+    try {
+      return json(facts, NetworkProbes.LINKS).findParents("dynamic").stream()
+          .flatMap(address -> IpAddress.parse(address.path("local").asText()).stream())
+          .toList();
+    } catch (JsonProcessingException _) {
+      return List.of();
+    }
+  }
+
   private static boolean hasFlag(JsonNode link, String wanted) {
     for (JsonNode flag : link.path("flags")) {
       if (flag.asText().equals(wanted)) {
