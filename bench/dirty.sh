@@ -29,12 +29,13 @@ downtime() { # MIB: the mean of a move and the way back
   dirty n2 "$1"; moved data n1 "$file"
   echo $(((first + down) / 2))
 }
-freeze() { # MIB: the longest pause of a writer
+longest_gap() { awk 'NR > 1 && $1 - last > most { most = $1 - last } { last = $1 } END { print int(most * 1000) }'; }
+freeze() { # MIB
   dirty n1 "$1"
   # shellcheck disable=SC2016 # for the node's bash
-  on n1 'while echo "${EPOCHREALTIME%???}"; do sleep 0.1; done > /srv/data/times &
-    sh /usr/local/lib/cairn/backup.sh run data /srv/data >&2; status=$?; kill $!; cat /srv/data/times; exit $status' > "$own/times"
-  awk 'NR > 1 && $1 - last > most { most = $1 - last } { last = $1 } END { print int(most * 1000) }' "$own/times"
+  on n1 ': > /run/frozen; while echo "${EPOCHREALTIME%???}"; do sleep 0.1; done > /srv/data/times &
+    sh /usr/local/lib/cairn/backup.sh run data /srv/data > /dev/null; status=$?; kill $!; cat /srv/data/times; exit $status' > "$own/times-$1"
+  on n1 cat /run/frozen | longest_gap
 }
 row() { # TEXT FUNCTION
   # the emulator translates the code in the first run
@@ -51,5 +52,7 @@ for node in n1 n2; do
   on $node 'systemctl stop cairn-backup-data.timer; sysctl -q vm.dirty_writeback_centisecs=0 vm.dirty_background_ratio=50 vm.dirty_ratio=60'
   throttle bench-dirty $node 0 4 data
 done
+on n1 "printf '%s\n' '#!/bin/sh' 'date +%s.%N >> /run/frozen' 'exec /usr/sbin/fsfreeze \"\$@\"' | install /dev/stdin /usr/local/sbin/fsfreeze"
 row 'freeze of a backup' freeze
+echo "longest pause of a writer, also before the freeze: $(longest_gap < "$own/times-64") ms and $(longest_gap < "$own/times-0") ms"
 row 'downtime of a move' downtime
