@@ -17,7 +17,7 @@ layers:
   # For a service, replace r0 and data before the first apply with one entry:
   # db: { type: service, unit: postgresql, packages: [postgresql], ready: 5432,
   #       storage: { over: /dev/disk/by-id/virtio-store1, mount: /var/lib/postgresql } }
-  # For a floating IP, add `address: IP` to it, and the clients' network to `networks`.
+  # For a floating IP in the network above, add `address: IP` to it.
 
 # For automatic failover, add any small third server to the nodes, write `fence: watchdog` for both servers, and:
 # failover: automatic

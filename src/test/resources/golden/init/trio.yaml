@@ -30,4 +30,4 @@ layers:
   # For a service, replace r1 and data1 before the first apply with one entry:
   # db: { type: service, unit: postgresql, packages: [postgresql], ready: 5432,
   #       storage: { over: half1, mount: /var/lib/postgresql } }
-  # For a floating IP, add `address: IP` to it, and the clients' network to `networks`.
+  # For a floating IP in the network above, add `address: IP` to it.
