@@ -71,6 +71,7 @@ public enum Code implements MessageCode {
   COMPOSE_UNSUPPORTED("COMPOSE-01", PREVENTED, "A Compose application cannot run here"),
   COMPOSE_FILE_MISSING(
       "COMPOSE-02", POSSIBLE, "The workstation lacks a file of a Compose application"),
+  COMPOSE_UNMANAGED("COMPOSE-03", POSSIBLE, "Containers outside the Compose project"),
 
   DISK_NOT_FOUND("DISK-01", POSSIBLE, "Disk not found"),
   DISK_NOT_BLANK("DISK-02", POSSIBLE, "Disk is not blank"),

@@ -112,7 +112,9 @@ public record ComposeEngine(UpdateSnapshot.Source snapshots)
 
   @Override
   public List<Finding> check(Context context) {
-    return everywhere(context).flatMap(each -> each.finding().stream()).toList();
+    return everywhere(context)
+        .flatMap(each -> Stream.concat(each.finding().stream(), each.unmanaged().stream()))
+        .toList();
   }
 
   @Override

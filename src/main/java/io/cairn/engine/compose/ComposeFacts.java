@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param settings those of the last version that has worked; empty without one, or if not mounted
  * @param files that version's digests and modes, by path
  * @param isUnproven whether the unit runs something other than that version
+ * @param unmanaged the containers of its daemon that are not in the project, each with its state
  */
 record ComposeFacts(
     String unitState,
@@ -25,10 +26,12 @@ record ComposeFacts(
     boolean isMounted,
     List<String> settings,
     Map<String, String> files,
-    boolean isUnproven) {
+    boolean isUnproven,
+    List<String> unmanaged) {
   ComposeFacts {
     settings = List.copyOf(settings);
     files = Map.copyOf(files);
+    unmanaged = List.copyOf(unmanaged);
   }
 
   private static String name(ComposeApp layer) {
@@ -44,8 +47,10 @@ record ComposeFacts(
                 ! mountpoint --quiet -- @mount@ || echo mounted
                 [ ! -e @current@ ] || { sed 's/^/setting /' @current@/settings; sed 's/^/file /' @current@/manifest; }
                 [ "$active" != active ] || [ @running@ -ef @current@ ] || echo unproven
+                [ "$active" != active ] || @unmanaged@ 2> /dev/null | sed 's/^/unmanaged /'
                 """)
             .with("unit", layer.unit())
+            .withShell("unmanaged", files.call("unmanaged"))
             .with("mount", files.storage().mount())
             .with("current", files.root() + "/current")
             .with("running", "/run/cairn/compose/" + layer.name() + "/version")
@@ -73,7 +78,8 @@ record ComposeFacts(
             .collect(
                 Collectors.toMap(
                     words -> words[2], words -> words[0] + " " + words[1], (first, _) -> first)),
-        lines.contains("unproven"));
+        lines.contains("unproven"),
+        values(lines, "unmanaged ").sorted().toList());
   }
 
   private static Stream<String> values(List<String> lines, String prefix) {

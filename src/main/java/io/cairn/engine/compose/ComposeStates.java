@@ -83,6 +83,23 @@ record ComposeStates(ComposeApp layer, NodeName node, Context context) {
                                 .filter(_ -> !context.isRestoring())));
   }
 
+  Optional<Finding> unmanaged() {
+    return context
+        .facts(node)
+        .map(facts -> ComposeFacts.of(layer, facts).unmanaged())
+        .filter(containers -> !containers.isEmpty())
+        .map(
+            containers ->
+                Finding.warning(Code.COMPOSE_UNMANAGED)
+                    .at(Location.on(node, layer.name()))
+                    .saw(String.join(", ", containers), "only the services of " + layer.file())
+                    .because(
+                        "Such a container is not monitored, has no published ports, and stays down after a restart or a failover.",
+                        "Add each to the Compose file, or remove it:\n  cairn-compose-"
+                            + layer.name()
+                            + " docker rm --force NAME"));
+  }
+
   Optional<Finding> startObstacle() {
     return context
         .facts(node)

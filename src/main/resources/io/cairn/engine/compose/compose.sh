@@ -40,6 +40,14 @@ containers() {
     sed -n "s/^$project:False //p" || [ $? != 124 ]
 }
 
+# Prints "NAME (STATE)" for each container outside the project, such as one that was created through docker.sock.
+# A built image passes the label "project" on to any container, but only Compose sets "oneoff".
+unmanaged() {
+  timeout 5 docker --host "unix://$run/docker.sock" ps --all \
+    --format '{{.Names}} ({{.State}}) {{json (.Label "com.docker.compose.project")}} {{json (.Label "com.docker.compose.oneoff")}}' |
+    awk -v own="\"$project\"" '$3 != own || $4 == "\"\"" { print $1, $2 }'
+}
+
 # Exit status 75: a container's own health check is still starting, or an update waits for a job.
 judge_containers() {
   local service state status restarts health count kind starting='' looping='' why=''
