@@ -444,6 +444,8 @@ public enum Code implements MessageCode {
   SERVICE_NO_CRASH_RECOVERY(
       "SERVICE-10", UNCERTAIN, "A standby's newer MariaDB cannot recover from a crash"),
   SERVICE_PORT_IN_USE("SERVICE-11", PREVENTED, "A service's port is in use on a standby"),
+  SERVICE_LOCALE_MISSING(
+      "SERVICE-12", UNCERTAIN, "A PostgreSQL node lacks a locale of another node"),
   SERVICE_DATA_OUTSIDE(
       "SERVICE-20", UNCERTAIN, "A service's data is outside the replicated storage"),
   SERVICE_OTHER_DATA("SERVICE-21", PREVENTED, "A standby would serve other data"),

@@ -72,6 +72,7 @@ public enum LayerCondition {
   FILES_VERIFIED("%s works with its files on %s"),
   SECRETS_UPLOADED("%s has its secrets on %s"),
   SECRETS_RECORDED("%s has its secrets recorded on %s"),
+  LOCALES_GENERATED("%s has its locales on %s"),
   INSTALLED("%s installed on %s"),
 
   // snapshot

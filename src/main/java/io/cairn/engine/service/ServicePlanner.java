@@ -43,6 +43,7 @@ record ServicePlanner(Service layer, NodeName node, Context context) {
   List<Step> steps(NodeFacts facts) {
     List<Step> steps = new ArrayList<>();
     ServiceFacts seen = ServiceFacts.of(layer, facts);
+    locales().generate(node).ifPresent(steps::add);
     if (!seen.missing().isEmpty()) {
       steps.add(install(seen.missing()));
     }
@@ -65,6 +66,10 @@ record ServicePlanner(Service layer, NodeName node, Context context) {
                   .orElse("the service runs here, but its data is active on another node")));
     }
     return steps;
+  }
+
+  private PostgresqlLocales locales() {
+    return new PostgresqlLocales(layer, context);
   }
 
   private Condition installed() {
@@ -101,7 +106,7 @@ record ServicePlanner(Service layer, NodeName node, Context context) {
           mount ->
               aside.append(
                   "mount -t tmpfs -o mode=0755 cairn " + Shell.quote(mount.mount()) + "\n"));
-      text = aside + text;
+      text = aside + locales().asOnActiveNode(node) + text;
     }
     script.append(Shell.quote(text));
     Step.Builder step =
@@ -111,6 +116,7 @@ record ServicePlanner(Service layer, NodeName node, Context context) {
             .needs(NodeCondition.PACKAGES.on(node), NodeCondition.ACCOUNTS.on(node))
             .needs(context.belowReady(layer, node))
             .provides(installed());
+    locales().generate(node).ifPresent(_ -> step.needs(locales().generated(node)));
     if (isWanted()) {
       step.needs(below());
     } else {

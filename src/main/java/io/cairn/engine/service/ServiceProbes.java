@@ -82,6 +82,7 @@ final class ServiceProbes {
     script.append(Drift.probe(layer));
     script.append(Certificates.probe(layer));
     script.append(PostgresqlClusters.probe(layer, cluster));
+    script.append(PostgresqlLocales.probe(layer, cluster));
     DataSurvey.of(layer, cluster).map(DataSurvey::probe).ifPresent(script::append);
     script.append(Ids.probe(layer, ServiceUnit.mounts(layer, cluster)));
     return script.toString();

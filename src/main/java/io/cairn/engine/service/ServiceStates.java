@@ -130,8 +130,9 @@ record ServiceStates(Service layer, Context context) {
   private LayerState state(
       NodeName node, Health health, Activity activity, String detail, List<Finding> findings) {
     List<Finding> misplaced = new DataRules(layer, context).faults(node);
+    List<Finding> locales = new PostgresqlLocales(layer, context).finding(node).stream().toList();
     List<Finding> all =
-        Stream.of(findings, misplaced, new Drift(layer, context).findings(node))
+        Stream.of(findings, misplaced, locales, new Drift(layer, context).findings(node))
             .flatMap(List::stream)
             .toList();
     if (health == Health.OK && !misplaced.isEmpty()) {
@@ -141,6 +142,10 @@ record ServiceStates(Service layer, Context context) {
               : "has unreplicated data";
       return new LayerState(
           layer.name(), node, Health.DEGRADED, activity, problem, Optional.empty(), all);
+    }
+    if (health == Health.OK && !locales.isEmpty()) {
+      return new LayerState(
+          layer.name(), node, Health.DEGRADED, activity, "lacks a locale", Optional.empty(), all);
     }
     return new LayerState(layer.name(), node, health, activity, detail, Optional.empty(), all);
   }

@@ -100,6 +100,7 @@ public record UnmetNeeds(List<Step> steps, Context context) {
           FILES_VERIFIED,
           SECRETS_UPLOADED,
           SECRETS_RECORDED,
+          LOCALES_GENERATED,
           SNAPSHOT_SCHEDULE_ENDED ->
           ONLY_ORDERS;
     };
