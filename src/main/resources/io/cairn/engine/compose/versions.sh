@@ -116,7 +116,8 @@ fetch_image() { # SERVICE IMAGE build|pull [PLATFORM]
     [ ! -e "$root/current" ] || known=$(pinned "$2" "$root/current")
     [ ${#anew[@]} != 0 ] || ! known=$(docker image inspect --format '{{.Id}}' -- "${known:-$2}" 2> /dev/null) || { echo "$known"; return 0; }
     progress "pulling $2"
-    within_space docker pull --quiet ${4:+--platform "$4"} -- "$2" > /dev/null || return
+    within_space docker pull --quiet ${4:+--platform "$4"} -- "$2" > /dev/null ||
+      { echo "If the registry is private, run on $HOSTNAME: cairn-compose-$name docker login REGISTRY" >&2; return 1; }
   else
     pinned "$2" "$incoming"
     return
