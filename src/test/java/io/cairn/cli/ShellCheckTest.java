@@ -145,7 +145,8 @@ class ShellCheckTest {
             "bench/support",
             "packaging",
             "packaging/site",
-            "scenarios/fixtures")) {
+            "scenarios/fixtures",
+            "src/test/servers")) {
       try (Stream<Path> found = Files.walk(HERE.resolve(directory), 1)) {
         files.addAll(
             found.filter(Files::isRegularFile).filter(ShellCheckTest::hasShebang).toList());

@@ -30,12 +30,24 @@ public final class GuestImages {
     return built("node", "trixie").resolve("root");
   }
 
+  /** Three servers as Debian 13's installer leaves them, and their router. */
+  public static Path servers() throws IOException {
+    Path scripts = Path.of("src/test/servers").toAbsolutePath();
+    return built("servers", scripts, List.of("install.sh", "machine.sh"), List.of());
+  }
+
   private static Path built(String... arguments) throws IOException {
-    Path script = SCRIPTS.resolve("build.sh");
-    String recipe =
-        Files.readString(script)
-            + Files.readString(SCRIPTS.resolve("instance.sh"))
-            + String.join(" ", arguments);
+    return built(arguments[0], SCRIPTS, List.of("instance.sh"), List.of(arguments));
+  }
+
+  private static Path built(String name, Path scripts, List<String> parts, List<String> arguments)
+      throws IOException {
+    Path script = scripts.resolve("build.sh");
+    StringBuilder recipe = new StringBuilder(Files.readString(script));
+    for (String part : parts) {
+      recipe.append(Files.readString(scripts.resolve(part)));
+    }
+    recipe.append(String.join(" ", arguments));
     Path cache =
         Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
             .map(Path::of)
@@ -43,13 +55,15 @@ public final class GuestImages {
             .resolve("cairn/guests");
     Path done =
         cache.resolve(
-            arguments[0] + "-" + UUID.nameUUIDFromBytes(recipe.getBytes(StandardCharsets.UTF_8)));
+            name
+                + "-"
+                + UUID.nameUUIDFromBytes(recipe.toString().getBytes(StandardCharsets.UTF_8)));
     if (!Files.exists(done)) {
-      Path building = cache.resolve("building-" + arguments[0]);
+      Path building = cache.resolve("building-" + name);
       Program shell = new Program(SCRIPTS, "");
       shell.run(List.of("rm", "-r", "-f", "--one-file-system", building.toString())).exits(0);
       List<String> argv = new ArrayList<>(List.of("sh", script.toString()));
-      argv.addAll(List.of(arguments));
+      argv.addAll(arguments);
       argv.add(Files.createDirectories(building).toString());
       shell.run(argv).exits(0);
       Files.move(building, done);

@@ -46,9 +46,9 @@ record Fixture(String name, String release, List<String> variants) {
     return condition.startsWith("!") ? !meets(condition.substring(1)) : words().contains(condition);
   }
 
-  /** Whether the nodes are instances of the test cloud, and not lab VMs. */
-  boolean isInCloud() {
-    return variants.contains("cloud");
+  /** Whether the nodes are not lab VMs, but those of an {@link IsolatedTestbed}. */
+  boolean isIsolated() {
+    return meets("cloud") || meets("installed");
   }
 
   String text() {

@@ -65,8 +65,8 @@ class ScenariosTest {
   }
 
   @Test
-  void aCloudFixtureHasOneScenarioAndTheReleaseOfTheImage() throws IOException {
-    assertThat(Scenario.all().stream().map(Scenario::fixture).filter(Fixture::isInCloud))
+  void anIsolatedFixtureHasOneScenarioAndTheReleaseOfTheImage() throws IOException {
+    assertThat(Scenario.all().stream().map(Scenario::fixture).filter(Fixture::isIsolated))
         .doesNotHaveDuplicates()
         .allMatch(fixture -> fixture.release().equals("debian/13"));
   }

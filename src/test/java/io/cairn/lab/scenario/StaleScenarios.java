@@ -32,7 +32,7 @@ record StaleScenarios(List<Scenario> all, Results results) {
     queue.removeIf(
         each -> results.of(each.id()).filter(row -> row.seconds() <= CI_SECONDS).isEmpty());
     // the recorded durations leave out the installation of OpenStack and its image
-    queue.removeIf(each -> each.fixture().isInCloud());
+    queue.removeIf(each -> each.fixture().isIsolated());
     Collections.rotate(queue, -turn);
     queue.sort(Comparator.comparing(each -> changedFiles.stream().noneMatch(each::covers)));
     return fitting(queue, budget);

@@ -6,10 +6,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The nodes on which a fixture is built and its scenarios run. */
-sealed interface Testbed extends AutoCloseable permits FixtureLab, FixtureCloud {
+sealed interface Testbed extends AutoCloseable permits FixtureLab, IsolatedTestbed {
   static Testbed of(Fixture fixture, boolean isKept) {
     FixtureLab lab = new FixtureLab(fixture, isKept);
-    return fixture.isInCloud() ? new FixtureCloud(lab) : lab;
+    if (!fixture.isIsolated()) {
+      return lab;
+    }
+    return fixture.meets("cloud") ? new FixtureCloud(lab) : new FixtureServers(lab);
   }
 
   Fixture fixture();
