@@ -9,8 +9,10 @@ import io.cairn.shell.Shell;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -147,6 +149,7 @@ final class SurveyScript {
     private final StringBuilder functions = new StringBuilder();
     private final StringBuilder calls = new StringBuilder();
     private final StringBuilder ids = new StringBuilder();
+    private final Set<String> queries = new HashSet<>();
 
     void addPreviewed(int id, Probe probe) {
       add(id, probe, probe.script(), "");
@@ -155,6 +158,7 @@ final class SurveyScript {
     }
 
     void add(int id, Probe probe, String script, String unless) {
+      probe.shared().stream().filter(SharedQuery::readsDevices).forEach(this::addOnce);
       // the key recognizes the same job in a later survey
       String call = unless + "run_job " + id + " " + Integer.toHexString(script.hashCode());
       add(
@@ -164,8 +168,17 @@ final class SurveyScript {
               + (probe.units().isEmpty() ? "" : " units")
               + (probe.scansDevices() ? " devices" : "")
               + probe.shared().stream()
+                  .filter(query -> !query.readsDevices())
                   .map(query -> " share_" + query.name())
+                  .distinct()
                   .collect(Collectors.joining()));
+    }
+
+    /** Only the worker that takes this job has the answer. */
+    private void addOnce(SharedQuery query) {
+      if (queries.add(query.name())) {
+        add(query.name(), ":", "run_job %1$s %1$s devices share_%1$s".formatted(query.name()));
+      }
     }
 
     void add(String id, String script, String call) {

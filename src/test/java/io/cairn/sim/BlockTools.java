@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** What looks at block devices and wipes them. */
@@ -14,10 +15,11 @@ final class BlockTools {
   private BlockTools() {}
 
   static void add(Map<String, Tool> tools) {
+    Predicate<String> isDevice = word -> word.startsWith("/dev/");
     tools.put("lsblk", BlockTools::lsblk);
-    tools.put("blkid", BlockTools::blkid);
-    tools.put("wipefs", BlockTools::wipefs);
-    tools.put("blockdev", BlockTools::blockdev);
+    tools.put("blkid", call -> call.forEach(isDevice, "\n", BlockTools::blkid));
+    tools.put("wipefs", call -> call.forEach(isDevice, "", BlockTools::wipefs));
+    tools.put("blockdev", call -> call.forEach(isDevice, "", BlockTools::blockdev));
     tools.put("udevadm", _ -> Answer.ok());
     tools.put("dd", BlockTools::dd);
     tools.put("cmp", BlockTools::cmp);
@@ -222,6 +224,7 @@ final class BlockTools {
             .map(
                 column ->
                     switch (column) {
+                      case "DEVICE" -> call.arguments().getLast().replaceFirst(".*/", "");
                       case "TYPE" -> type;
                       case "UUID" -> uuid;
                       case "LABEL" -> label;

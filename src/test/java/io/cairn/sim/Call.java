@@ -6,7 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * One call of a tool on a server.
@@ -31,6 +35,31 @@ record Call(Server server, List<String> argv, Supplier<String> input, Runnable m
   /** The arguments, told apart, for a tool that takes values after these options. */
   Words words(String... takingValue) {
     return Words.of(arguments(), Set.of(takingValue));
+  }
+
+  Call withArguments(List<String> others) {
+    return new Call(
+        server, Stream.concat(Stream.of(tool()), others.stream()).toList(), input, midway);
+  }
+
+  /** Answers for one operand after the other, up to the first failure. */
+  Answer forEach(Predicate<String> isOperand, String separator, Function<Call, Answer> tool) {
+    List<String> operands = arguments().stream().filter(isOperand).toList();
+    if (operands.size() < 2) {
+      return tool.apply(this);
+    }
+    StringJoiner out = new StringJoiner(separator);
+    for (String operand : operands) {
+      Call single =
+          withArguments(
+              arguments().stream().filter(isOperand.negate().or(operand::equals)).toList());
+      Answer.CommandResult answer = (Answer.CommandResult) tool.apply(single);
+      out.add(answer.out());
+      if (answer.exit() != 0) {
+        return new Answer.CommandResult(answer.exit(), out.toString(), answer.err());
+      }
+    }
+    return Answer.out(out.toString());
   }
 
   /** What a tool cannot answer is a gap of the imitation, and must not pass for an answer. */

@@ -12,7 +12,7 @@ final class DrbdTools {
   private DrbdTools() {}
 
   static void add(Map<String, Tool> tools) {
-    tools.put("drbdadm", DrbdTools::drbdadm);
+    tools.put("drbdadm", call -> call.forEach(word -> word.endsWith("/0"), "", DrbdTools::drbdadm));
     tools.put("drbdsetup", DrbdTools::drbdsetup);
     tools.put("drbdmeta", DrbdTools::drbdmeta);
   }

@@ -113,6 +113,10 @@ final class NetworkTools {
   private static Answer ip(Call call) {
     Server server = call.server();
     String asked = String.join(" ", call.arguments());
+    if (asked.endsWith("-batch -")) {
+      return call.withArguments(call.input().get().lines().toList())
+          .forEach(_ -> true, "", NetworkTools::ip);
+    }
     if (asked.matches("address (replace|delete) .*")) {
       return change(server, call.arguments());
     }
@@ -139,9 +143,9 @@ final class NetworkTools {
       }
       return Answer.line("[" + String.join(",", links) + "]");
     }
-    if (asked.contains("route show default")) {
+    if (asked.contains("route show")) {
       return Answer.line(
-          asked.contains("-6")
+          asked.contains("-6") || asked.endsWith("::/0")
               ? "[]"
               : networks(server).stream()
                   .flatMap(network -> network.gateway().map(g -> route(g, network)).stream())

@@ -37,7 +37,7 @@ final class SharedQueriesTest {
 
   private static final Path EXAMPLE = Path.of("examples/ha.yaml");
   // as measured, with subshells
-  private static final int PROCESSES_PER_SERVICE = 26;
+  private static final int PROCESSES_PER_SERVICE = 21;
 
   private static final String STANDBY =
       """
@@ -57,16 +57,15 @@ final class SharedQueriesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 20})
-  void onlyToolsThatReadADeviceAreCalledForEachService(int services) throws IOException {
+  void onlyDumpe2fsIsCalledForEachService(int services) throws IOException {
     Map<String, Integer> expected = new TreeMap<>();
-    Stream.of(
-            "lsblk", "lvm", "lvmconfig", "dpkg-query", "ss", "cibadmin", "crm_mon", "crm_simulate")
+    Stream.of("lsblk", "lvm", "lvmconfig", "blockdev", "wipefs", "findmnt")
+        .forEach(tool -> expected.put(tool, 1));
+    Stream.of("dpkg-query", "ip", "ss", "cibadmin", "crm_mon", "crm_simulate")
         .forEach(tool -> expected.put(tool, 1));
     Stream.of("pvs", "vgs", "lvs").forEach(tool -> expected.put(tool, 0));
-    // list-units and show; with sizes and without; interfaces, two default routes and floating IPs
-    expected.putAll(Map.of("systemctl", 2, "findmnt", 2, "ip", 4));
-    Stream.of("blockdev", "wipefs", "dumpe2fs").forEach(tool -> expected.put(tool, services));
-    expected.put("drbdadm", 1 + services);
+    // list-units and show; --version and get-gi
+    expected.putAll(Map.of("systemctl", 2, "drbdadm", 2, "dumpe2fs", services));
 
     List<String> calls = survey(services, probes(services), "").calls();
 
@@ -81,11 +80,10 @@ final class SharedQueriesTest {
     Result twenty = fixture(20);
 
     assertThat(twenty.calls())
-        .containsOnlyOnce("lvm", "cibadmin", "crm_mon")
+        .containsOnlyOnce("lvm", "cibadmin", "crm_mon", "ip", "findmnt", "blockdev", "wipefs")
         .doesNotContain("pvs", "vgs", "lvs");
     // list-units and show
     assertThat(Collections.frequency(twenty.calls(), "systemctl")).isEqualTo(2);
-    assertThat(Collections.frequency(twenty.calls(), "wipefs")).isEqualTo(20);
     assertThat((twenty.processes() - one.processes()) / 19)
         .isLessThanOrEqualTo(PROCESSES_PER_SERVICE);
   }
@@ -110,8 +108,8 @@ final class SharedQueriesTest {
   void aStandbyAsksOnceForAllItsResources() throws IOException {
     Result result = survey(20, probes(20), STANDBY);
 
-    assertThat(Collections.frequency(result.calls(), "findmnt")).isEqualTo(2);
-    assertThat(Collections.frequency(result.calls(), "systemctl")).isEqualTo(3);
+    assertThat(Collections.frequency(result.calls(), "findmnt")).isEqualTo(1);
+    assertThat(Collections.frequency(result.calls(), "systemctl")).isEqualTo(2);
     assertThat(result.replies().get("node:services")).doesNotContain("start ");
   }
 
@@ -132,7 +130,10 @@ final class SharedQueriesTest {
   void eachProbeGetsItsOwnPartOfAnAnswer() throws IOException {
     Map<String, String> replies = survey(3, probes(3), "").replies();
 
-    assertThat(replies.get("address:ip2")).containsOnlyOnce(" inet ").contains("10.1.0.12/24");
+    assertThat(replies.get("address:ip2")).containsOnlyOnce(" inet ").contains("10.1.0.12");
+    assertThat(replies.get("drbd:r2"))
+        .containsOnlyOnce("signature ")
+        .contains("vg-lv2 10737412\n", "signature ext4 /dev/mapper/vg-lv2\n", "0:r2\n");
     assertThat(replies.get("filesystem:point:data2")).contains("mounted\nsize 17592186044416\n");
     assertThat(replies.get("service:app1"))
         .containsOnlyOnce("socket ")
@@ -162,8 +163,14 @@ final class SharedQueriesTest {
         sed -i 's/^Id=/&real-/; s|/bin/app|/bin/redis-server|g' app3.service""",
         "sed -i 's|/bin/app|/bin/redis-server|g; s/ ; ignore/ --x \\\\n\\\\n&/' /run/units/app1.service",
         "rm /run/units/app3.service",
-        "for each in ip ss findmnt dpkg-query cibadmin systemctl; do tool $each 'echo no >&2; exit 127'; done",
-        "for each in ip ss findmnt dpkg-query cibadmin; do tool $each 'echo half; exit 124'; done"
+        "rm /dev/mapper/vg-lv1",
+        "tool cat '[ \"${1-}\" != /proc/mounts ] && exec /bin/cat \"$@\"'",
+        "sed -i 's|do echo|do [ ${each%/0} = r2 ] \\|\\| echo|' /usr/local/bin/drbdadm",
+        "for each in blockdev wipefs drbdadm; do tool $each 'echo no >&2; exit 1'; done",
+        STANDBY + "sed -i 's/=loaded/=masked/' /run/units/app2.service",
+        "ip route add default dev lo; ip -6 route add default dev lo",
+        "for each in ip ss dpkg-query cibadmin systemctl; do tool $each 'echo no >&2; exit 127'; done",
+        "for each in ip ss dpkg-query cibadmin; do tool $each 'echo half; exit 124'; done"
       })
   void repliesAreThoseOfSeparateCalls(String change) throws IOException {
     List<Probe> shared = probes(3);
@@ -245,6 +252,7 @@ final class SharedQueriesTest {
         mount -t proc proc /proc; services=%s
         %s
         %s
+        : > /run/calls
         # the PIDs of this namespace are consecutive
         : & first=$!; sh /run/survey; : & last=$!
         echo CALLS; cat /run/calls; echo $((last - first - 1))"""

@@ -218,6 +218,16 @@ final class SurveyScriptTest {
   }
 
   @Test
+  void aHungQueryOfSeveralDevicesBlocksNoProbe() throws Exception {
+    List<SharedQuery> hung = List.of(new SharedQuery("hung", "cat " + fifo(), List.of(), true));
+
+    Answers answers = survey(echo("one").sharing(hung), echo("two").sharing(hung));
+
+    assertThat(answers.replies()).containsOnlyKeys("one", "two");
+    assertThat(answers.unanswered()).isEmpty();
+  }
+
+  @Test
   void answersWhenTheWaitForTheBootHangs() throws Exception {
     boot = "cat " + fifo();
 

@@ -6,15 +6,17 @@ tool() { # NAME SHELL
   chmod +x "/usr/local/bin/$1"
 }
 for name in ip ss findmnt dpkg-query cibadmin; do tool "$name" "exec $(command -v "$name") \"\$@\""; done
-for name in lsblk lvmconfig crm_mon corosync-cfgtool corosync-qdevice-tool chronyc smartctl modinfo modprobe blkid; do
+for name in lsblk lvmconfig crm_mon corosync-cfgtool corosync-qdevice-tool chronyc smartctl modinfo modprobe; do
   tool "$name" :
 done
 for name in pv vg lv; do tool ${name}s "printf '{\"report\": [{\"$name\": [\n\n]}]}\n'"; done
 tool lvm "printf '  {\n  \"report\": [\n  ]\n  }\n'"
 tool crm_simulate 'exec cat'
-tool blockdev 'echo 1073741824'
-tool wipefs 'echo ext4'
-tool drbdadm 'echo 1111111111111111:0000000000000000:'
+# the answers differ by device, so that a mix-up shows
+tool blockdev 'for each; do case $each in /*) each=${each%--disk}; echo "1073741${each##*[a-z]}" ;; esac; done'
+tool wipefs 'for each; do case $each:$* in /*DEVICE*) echo "${each##*/}   ext4 $each" ;; /*) echo "ext4 $each" ;; esac; done'
+tool drbdadm 'shift; for each; do echo "1111111111111111:0000000000000000:${each%/0}"; done'
+tool blkid 'gap=; for each; do case $each in /*) printf "${gap}DEVNAME=%s\nUUID=%s\nTYPE=ext4\n" $each $each; gap="\n" ;; esac; done'
 tool dumpe2fs 'printf "Filesystem state:  clean\nBlock count:  4294967296\nBlock size:  4096\n"'
 tool systemctl '
 verb=$1 wanted= value= gap=
@@ -28,6 +30,7 @@ for unit; do
     list-units) echo "$unit    loaded active running The unit $unit of the test node" ;;
     show)
       printf "$gap"; gap="\n"
+      case $unit in *.mount | cairn-*) [ -e "/run/units/$unit" ] || { echo "Id=$unit"; continue; } ;; esac
       while read -r line; do
         case $wanted, in *",${line%%=*},"*) [ -z "$value" ] || line=${line#*=}; printf "%b\n" "$line" ;; esac
       done < "/run/units/$unit" ;;

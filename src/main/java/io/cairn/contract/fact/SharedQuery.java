@@ -13,8 +13,11 @@ import java.util.List;
  * @param script the body of a shell function, which sets only variables that begin with {@code
  *     shared_NAME}; its exit status is kept in {@code shared_NAME_exit}
  * @param arguments what this probe asks about; the script gets those of all probes
+ * @param readsDevices whether one probe's hung device would block the call for all. Such a query
+ *     has a deadline of its own, and after that the probes ask separately
  */
-public record SharedQuery(String name, String script, List<String> arguments) {
+public record SharedQuery(
+    String name, String script, List<String> arguments, boolean readsDevices) {
   /** Each package's name, version and state, separated by tabs. */
   public static final String PACKAGE_LIST =
       "dpkg-query -W -f '${Package}\\t${Version}\\t${db:Status-Status}\\n'";
@@ -27,6 +30,10 @@ public record SharedQuery(String name, String script, List<String> arguments) {
 
   public SharedQuery {
     arguments = List.copyOf(arguments);
+  }
+
+  public SharedQuery(String name, String script, List<String> arguments) {
+    this(name, script, arguments, false);
   }
 
   /** A query that keeps a command's output in {@code shared_NAME}. */

@@ -6,6 +6,7 @@ import io.cairn.contract.Context;
 import io.cairn.contract.LayerGuide;
 import io.cairn.contract.LayerState;
 import io.cairn.contract.Requirements;
+import io.cairn.contract.fact.IpQuery;
 import io.cairn.contract.fact.NodeFacts;
 import io.cairn.contract.fact.Probe;
 import io.cairn.contract.readiness.HealthCheck;
@@ -113,7 +114,7 @@ public final class AddressEngine implements Activatable, Alerting, Monitored {
                               + "\n"
                               + new RouteUnit(layer, node, cluster).probe()),
                   List.of(unit))
-              .sharing(List.of(AddressFacts.ADDRESSES))
+              .sharing(List.of(IpQuery.SHARED))
               .unansweredOnFailure());
     }
     return List.copyOf(probes);

@@ -4,8 +4,8 @@ import io.cairn.contract.Activity;
 import io.cairn.contract.Context;
 import io.cairn.contract.Health;
 import io.cairn.contract.LayerState;
+import io.cairn.contract.fact.IpQuery;
 import io.cairn.contract.fact.NodeFacts;
-import io.cairn.contract.fact.SharedQuery;
 import io.cairn.graph.Vip;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
@@ -22,20 +22,21 @@ import java.util.Optional;
  * @param result how the unit last ended
  */
 record AddressFacts(boolean isThere, String unitState, boolean enabled, String result) {
-  static final SharedQuery ADDRESSES = SharedQuery.of("addresses", "ip -oneline address show");
-
-  /** Shell that prints a line for each interface that has the address, and fails if ip does. */
+  /** Shell that prints a line if an interface has the address, and fails if ip does. */
   static String script(IpAddress address) {
+    String own = "ip -oneline address show to " + address;
     // a new node may lack iproute2, which the plan installs
-    String own = "ip -oneline address show to " + address + " || exit $(($? == 127 ? 0 : $?))";
+    String orExit = " || exit $(($? == 127 ? 0 : $?))";
     // an IPv6 address has several spellings, so ip(8) compares it
     return !address.isIpv4()
-        ? own
-        : ADDRESSES.forEachLineOr(
-            // an address with a peer has no prefix length
-            "case $line in *' inet %1$s/'* | *' inet %1$s '*) printf '%%s\\n' \"$line\" ;; esac"
-                .formatted(address),
-            own);
+        ? own + orExit
+        : """
+        if %1$s; then
+          case %2$s in *'"family":"inet","local":"%3$s"'*) found=yes ;; *) found= ;; esac
+        else found=$(%4$s)%5$s; fi
+        [ -z "$found" ] || echo 'has inet %3$s'
+        """
+            .formatted(IpQuery.SHARED.answered(), IpQuery.LINKS, address, own, orExit);
   }
 
   static String probe(Vip layer) {

@@ -2,6 +2,7 @@ package io.cairn.engine.drbd;
 
 import io.cairn.contract.FencePeer;
 import io.cairn.contract.fact.Probe;
+import io.cairn.contract.fact.SharedQuery;
 import io.cairn.contract.step.ManagedFile;
 import io.cairn.contract.systemd.Units;
 import io.cairn.engine.drbd.command.DrbdUnits;
@@ -68,6 +69,11 @@ final class DrbdProbes {
   private static final String RESOURCE_SCRIPT =
       Script.resource(DrbdProbes.class, "resource-probe.sh").text().stripTrailing();
 
+  private static final String DISKS_SCRIPT =
+      Script.resource(DrbdProbes.class, "disks-probe.sh")
+          .withShell("secrets", DrbdPaths.SECRETS)
+          .text();
+
   private DrbdProbes() {}
 
   static List<Probe> of(Cluster cluster, NodeName node) {
@@ -97,11 +103,23 @@ final class DrbdProbes {
                   DrbdFacts.resourceProbe(resource.name()),
                   new ReplicaLag(resource).probe() + "blocked=\n" + script,
                   units(resource.name()))
+              .sharing(List.of(disks(cluster, resource, node)))
               .withFallback("blocked='reading it blocks'\n" + script));
       DrbdUnits.files(resource, node, cluster).forEach(file -> probes.add(file.probe()));
       BackingDiskRename.probe(resource, node, cluster).ifPresent(probes::add);
     }
     return List.copyOf(probes);
+  }
+
+  /** A stacked resource asks for itself: only the node knows its disk. */
+  private static SharedQuery disks(Cluster cluster, Drbd resource, NodeName node) {
+    return new SharedQuery(
+        "disks",
+        DISKS_SCRIPT,
+        resource.pair().isPresent()
+            ? List.of()
+            : List.of(resource.name() + ":" + Probe.pathBelow(resource, node, cluster)),
+        true);
   }
 
   private static String script(Cluster cluster, Drbd resource, NodeName node) {

@@ -20,9 +20,8 @@ import java.util.stream.Collectors;
 final class FileSystemProbes {
   static final String CONTENTS = "filesystem:contents";
 
-  // without the sizes, for which statfs(2) can block
-  private static final SharedQuery MOUNTS =
-      SharedQuery.of("mounts", "findmnt --noheadings --nofsroot --raw --output TARGET,SOURCE");
+  // not the survey's findmnt, whose sizes can block
+  private static final SharedQuery MOUNTS = SharedQuery.of("mounts", "cat /proc/mounts");
 
   private FileSystemProbes() {}
 
@@ -67,10 +66,6 @@ final class FileSystemProbes {
     return List.copyOf(probes);
   }
 
-  // blkid(8): --probe reads the device, not the cache, and exits 2 for no signature, 8 for
-  // ambivalent ones. It also exits 2 if it cannot open the device, so that is tested first. Reading
-  // a device with suspended I/O blocks forever. A resource's minor is only in its file, so all DRBD
-  // devices are probed.
   private static String contents(List<FileSystem> layers, Cluster cluster, NodeName node) {
     String devices =
         layers.stream()
@@ -78,23 +73,11 @@ final class FileSystemProbes {
             .filter(word -> !word.equals("''"))
             .distinct()
             .collect(Collectors.joining(" "));
-    return """
-    for device in /dev/drbd[0-9]* %s; do
-      [ -b "$device" ] || continue
-      echo "device $device"
-      if grep -q -s "^ *${device#/dev/drbd}: .* s.....$" /proc/drbd; then echo 'closed its I/O is suspended'
-      elif { true < "$device"; } 2> /dev/null; then
-        status=0
-        found=$(blkid --probe --output export -- "$device" 2>&1) || status=$?
-        [ -z "$found" ] || printf '%%s\\n' "$found"
-        case $found in *TYPE=xfs*) ! %s || echo %s=1 ;; esac
-        echo "exit $status"
-      else
-        echo "closed $( ( : < "$device" ) 2>&1 )"
-      fi
-    done\
-    """
-        .formatted(devices, UnfinishedXfs.is("\"$device\""), UnfinishedXfs.WORD);
+    return Script.resource(FileSystemProbes.class, "contents-probe.sh")
+        .withShell("devices", devices)
+        .withShell("isUnfinishedXfs", UnfinishedXfs.is("\"$device\""))
+        .withShell("unfinished", UnfinishedXfs.WORD)
+        .text();
   }
 
   // a mount hides the directory below it, so that is not examined
@@ -107,7 +90,7 @@ final class FileSystemProbes {
             "listSources",
             MOUNTS
                 .forEachLineOr(
-                    "set -- $line; [ \"$1\" != \"$path\" ] || source=\"$source ${2-}\"", ":")
+                    "set -- $line; [ \"${2-}\" != \"$path\" ] || source=\"$source $1\"", ":")
                 .strip())
         .withShell("isListAnswered", MOUNTS.answered())
         .withShell("printSource", FileSystemGrowth.source(layer))

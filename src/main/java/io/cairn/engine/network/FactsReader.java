@@ -148,6 +148,7 @@ final class FactsReader {
     List<NetworkFacts.Route> routes = new ArrayList<>();
     for (JsonNode route : json) {
       IpAddress.parse(route.path("gateway").asText())
+          .filter(_ -> route.path("table").asText("main").equals("main"))
           .ifPresent(
               gateway -> routes.add(new NetworkFacts.Route(gateway, route.path("dev").asText())));
     }

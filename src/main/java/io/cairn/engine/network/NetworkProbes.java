@@ -1,5 +1,6 @@
 package io.cairn.engine.network;
 
+import io.cairn.contract.fact.IpQuery;
 import io.cairn.contract.fact.Probe;
 import io.cairn.engine.network.change.CloudInit;
 import io.cairn.engine.network.change.DesiredNetwork;
@@ -25,10 +26,8 @@ final class NetworkProbes {
   static final String SPEEDS = "network:speeds";
   static final String PENDING = "network:pending";
 
-  static final Probe ADDRESSES =
-      Probe.command(LINKS, List.of("ip", "-json", "-details", "address", "show"));
-  static final Probe DEFAULT_ROUTES =
-      Probe.command(ROUTES, List.of("ip", "-json", "-4", "route", "show", "default"));
+  static final Probe ADDRESSES = IpQuery.links(LINKS);
+  static final Probe DEFAULT_ROUTES = IpQuery.ipv4Routes(ROUTES);
 
   private NetworkProbes() {}
 
@@ -41,7 +40,7 @@ final class NetworkProbes {
                 PENDING, PENDING_SCRIPT), // first: what it waits for changes the others' answers
             ADDRESSES,
             DEFAULT_ROUTES,
-            Probe.command(ROUTES6, List.of("ip", "-json", "-6", "route", "show", "default")),
+            IpQuery.ipv6Routes(ROUTES6),
             new Probe(IFUPDOWN, IFUPDOWN_SCRIPT),
             new Probe(MANAGERS, managers(services), services),
             new Probe(SPEEDS, SPEEDS_SCRIPT));

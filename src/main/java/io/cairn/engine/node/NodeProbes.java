@@ -74,12 +74,14 @@ final class NodeProbes {
       List<StartNeeds> starts = StartNeeds.on(node, cluster);
       probes.add(
           new Probe(
-              SERVICES,
-              "unit drbd.service; echo \"$enabled\""
-                  + (hasLxc ? "\n" + LXC_WAITS : "")
-                  + StartNeeds.probe(starts),
-              Stream.concat(Stream.of("drbd.service"), starts.stream().map(StartNeeds::primaryUnit))
-                  .toList()));
+                  SERVICES,
+                  "unit drbd.service; echo \"$enabled\""
+                      + (hasLxc ? "\n" + LXC_WAITS : "")
+                      + StartNeeds.probe(starts),
+                  Stream.concat(
+                          Stream.of("drbd.service"), starts.stream().map(StartNeeds::primaryUnit))
+                      .toList())
+              .sharing(starts.stream().map(StartNeeds::properties).toList()));
     }
     probes.add(Probe.file(HOSTS));
     probes.add(Probe.file(ChronyConfig.PATH));

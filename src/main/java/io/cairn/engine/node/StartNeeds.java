@@ -7,6 +7,8 @@ import io.cairn.contract.NodeState;
 import io.cairn.contract.OmittedLayers;
 import io.cairn.contract.fact.AdminState;
 import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.fact.SharedQuery;
+import io.cairn.contract.systemd.UnitProperties;
 import io.cairn.contract.systemd.Units;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
@@ -32,14 +34,24 @@ import java.util.stream.Stream;
  * @param resource of a group, the first member
  */
 record StartNeeds(Drbd resource, NodeName node, Cluster cluster) {
+  private static final String IN_ALERT = function("", "", "false");
+
+  private static final String IN_SURVEY =
+      function(
+          "print_units | ",
+          Script.resource(StartNeeds.class, "shown-probe.sh").text(),
+          "print_shown \"$@\"");
+
   /** Its limit is below those of the survey (23 s) and of an alert's check (20 s). */
-  private static final String FUNCTION =
-      "start_needs() { timeout 18 sh -c %s sh \"$@\" 2> /dev/null; }\n"
-          .formatted(
-              Shell.quote(
-                  Script.resource(StartNeeds.class, "start-needs.sh")
-                      .withShell("markers", AdminState.MARKERS)
-                      .text()));
+  private static String function(String input, String prelude, String printShown) {
+    String script =
+        Script.resource(StartNeeds.class, "start-needs.sh")
+            .withShell("markers", AdminState.MARKERS)
+            .withShell("printShown", printShown)
+            .text();
+    return "start_needs() { %stimeout 18 sh -c %s sh \"$@\" 2> /dev/null; }\n"
+        .formatted(input, Shell.quote(prelude + script));
+  }
 
   /** One for each resource that can move to the node. */
   static List<StartNeeds> on(NodeName node, Cluster cluster) {
@@ -57,13 +69,20 @@ record StartNeeds(Drbd resource, NodeName node, Cluster cluster) {
     return all.isEmpty()
         ? ""
         : "\n"
-            + FUNCTION
+            + IN_SURVEY
             + Script.resource(StartNeeds.class, "start-probe.sh")
                 .with("mounts", all.getFirst().mounts())
                 .withShell(
                     "calls",
                     all.stream().map(StartNeeds::callOnStandby).collect(Collectors.joining("\n")))
                 .text();
+  }
+
+  /** What {@link #probe} needs to know from systemd. */
+  SharedQuery properties() {
+    Stream<String> units = layers().flatMap(layer -> Units.active(layer, cluster).stream());
+    return UnitProperties.unlessActive(
+        primaryUnit(), Stream.concat(Stream.of(Units.target(resource.name())), units).toList());
   }
 
   private String callOnStandby() {
@@ -110,7 +129,7 @@ record StartNeeds(Drbd resource, NodeName node, Cluster cluster) {
         new Alerting.Notice("standby-broken", node + " could not take over " + resource.name()),
         new Alerting.Notice(
             "standby-repaired", node + " can start the layers of " + resource.name() + " again"),
-        FUNCTION
+        IN_ALERT
             + "systemctl is-active %s > /dev/null || { found=$(start_needs %s) && printf '%%s\\n' \"$found\" | sed -n 's/^fault \\(.*\\)/\\1./p' | paste -s -d ' '; }"
                 .formatted(primaryUnit(), arguments()),
         Duration.ofMinutes(2));

@@ -3,6 +3,7 @@ package io.cairn.engine.service;
 import io.cairn.contract.Alerting.Alert;
 import io.cairn.contract.Alerting.Notice;
 import io.cairn.contract.FailbackCheck;
+import io.cairn.contract.systemd.UnitProperties;
 import io.cairn.diagnostic.Code;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystem;
@@ -28,7 +29,7 @@ public record DataSurvey(Service layer, List<String> moving, List<String> shared
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   /** The unit's properties that data-paths.sh reads, in groups that fit a line. */
-  static final List<String> PROPERTIES =
+  private static final List<String> PROPERTIES =
       List.of(
           "ActiveState,MainPID,ControlGroup,Wants,ConsistsOf,ExecStart",
           "User,Requires,BindsTo,ExecStartPre,Environment,EnvironmentFiles,WorkingDirectory",
@@ -68,18 +69,24 @@ public record DataSurvey(Service layer, List<String> moving, List<String> shared
 
   /** Shell that defines {@code data_paths}; data-paths.sh names its inputs. */
   public static String functions() {
-    return functions(DESCRIBE);
+    return functions("", "");
   }
 
-  private static String functions(String describe) {
-    return script("data-paths.sh").withShell("describe", describe).text();
+  /** The parameters precede the calls of systemctl for the unit and its members, to spare them. */
+  private static String functions(String forUnit, String forMembers) {
+    return script("data-paths.sh")
+        .withShell("describe", forUnit + DESCRIBE)
+        .withShell("unlessDescribed", forMembers)
+        .text();
   }
 
+  /** Follows {@link UnitProperties#lookUp}. */
   String probe() {
-    // see ServiceProperties.lookUp
-    String describe = "properties=${described-}; [ -n \"$properties\" ] || " + DESCRIBE;
+    String functions =
+        functions(
+            "properties=${described-}; [ -n \"$properties\" ] || ", "print_described \"$@\" || ");
     return "(\n%sdata_paths\n%s) || :\n"
-        .formatted(prelude(describe), script("open-files.sh").text());
+        .formatted(prelude(functions), script("open-files.sh").text());
   }
 
   Alert alert(NodeName node) {
@@ -90,17 +97,18 @@ public record DataSurvey(Service layer, List<String> moving, List<String> shared
         new Notice(
             "data-replicated",
             layer.name() + " no longer has an unreplicated data path on " + node),
-        prelude(DESCRIBE) + script("data-alert.sh").with("dropIn", ServiceUnit.path(layer)).text(),
+        prelude(functions())
+            + script("data-alert.sh").with("dropIn", ServiceUnit.path(layer)).text(),
         PATIENCE);
   }
 
   FailbackCheck failbackCheck() {
     return new FailbackCheck(
         Code.SERVICE_OTHER_DATA,
-        prelude(DESCRIBE) + script("data-failback.sh").with("unit", layer.unit()).text());
+        prelude(functions()) + script("data-failback.sh").with("unit", layer.unit()).text());
   }
 
-  private String prelude(String describe) {
+  private String prelude(String functions) {
     return "service=%s moving=%s shared=%s accepted=%s node_specific=%s\n%s"
         .formatted(
             Shell.quote(layer.unit()),
@@ -108,7 +116,7 @@ public record DataSurvey(Service layer, List<String> moving, List<String> shared
             word(shared),
             word(layer.local()),
             word(layer.nodeSpecific()),
-            functions(describe));
+            functions);
   }
 
   private static String word(List<String> paths) {

@@ -3,6 +3,7 @@ package io.cairn.engine.service;
 import io.cairn.contract.fact.NodeFacts;
 import io.cairn.contract.fact.Probe;
 import io.cairn.contract.files.FileFacts;
+import io.cairn.contract.systemd.UnitProperties;
 import io.cairn.graph.Service;
 import io.cairn.graph.ServiceFile;
 import io.cairn.shell.Reply;
@@ -42,7 +43,7 @@ record FileChanges(
     return new Probe(
             name(layer),
             FileFacts.script(layer.files())
-                + ServiceProperties.lookUp(layer)
+                + UnitProperties.lookUp(layer.unit())
                 + Script.of(
                         """
                 if is_described CanReload=yes; then echo CanReload=yes
@@ -54,7 +55,7 @@ record FileChanges(
                     .with("marker", marker(layer))
                     .text()
                 + new OnChange(layer).probe())
-        .sharing(List.of(ServiceProperties.query(layer)));
+        .sharing(List.of(UnitProperties.of(layer.unit())));
   }
 
   static FileChanges of(Service layer, NodeFacts facts) {

@@ -5,6 +5,7 @@ import io.cairn.contract.fact.SharedQuery;
 import io.cairn.contract.readiness.ReadinessProbe;
 import io.cairn.contract.readiness.ReadyState;
 import io.cairn.contract.systemd.MemberUnits;
+import io.cairn.contract.systemd.UnitProperties;
 import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
@@ -50,7 +51,7 @@ final class ServiceProbes {
   private static List<SharedQuery> shared(Service layer, Cluster cluster) {
     List<SharedQuery> queries = new ArrayList<>(Ids.shared(layer));
     if (!Units.startsAtBoot(layer, cluster)) {
-      queries.add(ServiceProperties.query(layer));
+      queries.add(UnitProperties.of(layer.unit()));
     }
     if (PortConflict.port(layer, cluster).isPresent()) {
       queries.add(Listeners.SOCKETS);
@@ -65,7 +66,7 @@ final class ServiceProbes {
             unit %s; printf 'unit %%s\\nenabled %%s\\nresult %%s\\n' "$active" "$enabled" "$result"
             """
                 .formatted(Shell.quote(layer.unit())));
-    script.append(ServiceProperties.lookUp(layer));
+    script.append(UnitProperties.lookUp(layer.unit()));
     // a unit that consists of no others has no members
     script.append(
         ReadinessProbe.test(layer, node, cluster)

@@ -1,6 +1,7 @@
 package io.cairn.engine.service;
 
 import io.cairn.contract.step.ManagedFile;
+import io.cairn.contract.systemd.UnitProperties;
 import io.cairn.contract.systemd.Units;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Service;
@@ -22,7 +23,7 @@ record ServiceTriggers(Service layer, Cluster cluster) {
 
   /**
    * Shell that prints the triggers that are not bound to the service yet. It follows {@link
-   * ServiceProperties#lookUp}.
+   * UnitProperties#lookUp}.
    */
   String probe() {
     return FUNCTIONS

@@ -16,6 +16,21 @@ all_zero() { # from to: exits 0 when every byte between is zero; otherwise print
   done
   rm -f "$hole"; return $result
 }
+## what disks-probe.sh has found
+sum='' device='' size='' known='' found=''
+if [ "${shared_disks_exit-}" = 0 ]; then
+  set -f; IFS=$line_end
+  for line in ${shared_disks-}; do
+    case $line in
+      "$name:secret "*) sum=${line#* } ;;
+      "$name:device "*) device=${line#* } ;;
+      "$name:size "*) size=${line#* } ;;
+      "$name:ids "*) known=${line#* } ;;
+      "${device##*/} "*) line=${line#* }; found=$found${line#"${line%%[! ]*}"}$line_end ;;
+    esac
+  done
+  set +f; unset IFS
+fi
 for file in "$mark" "$roles" "$growing" "$changed"; do
   [ -e "$file" ] || continue
   [ -s "$file" ] || echo "text $file "
@@ -24,15 +39,15 @@ done
 [ ! -e "$restoring" ] || echo "going-back-to $(sed -n 's/^# snapshot //p' "$restoring")"
 [ ! -e "$restoring" ] || sed -n 's/^# keep /keeping /p' "$restoring"
 if { [ -e "$protection/uuid" ] || [ -e "$protection/directories" ]; } && { [ -e "$protection/undoing" ] || [ ! -e "$protection/switched" ]; }; then echo protection-pending; fi
-if [ -s "$secret" ]; then sum=$(sha256sum "$secret"); echo "secret ${sum%% *}"; fi
+if [ -s "$secret" ]; then sum=${sum:-$(sha256sum "$secret")}; echo "secret ${sum%% *}"; fi
 for unit in $units; do unit "$unit"; echo "unit $unit $enabled $active"; done
 if [ -n "$meta" ] && [ -z "$blocked" ]; then
   external=$(metadata_state 2>/dev/null); echo "external $external"
 fi
 if [ ! -b "$disk" ]; then
   echo absent; disk=$base; [ -b "$disk" ] || exit 0
-  is=base
-else is="device $(readlink -f "$disk")"
+  is=base size='' known='' found=''
+else is="device ${device:-$(readlink -f "$disk")}"
 fi
 # a stacked resource is backed by a DRBD device, and reading a suspended one blocks
 case $is in 'device /dev/drbd'*)
@@ -46,9 +61,9 @@ if [ -n "$blocked" ]; then
   exit 0
 fi
 # DRBD bypasses this device's page cache: data cached from its end before it grew may be stale
-size=$(blockdev --getsize64 --flushbufs "$disk" 2>/dev/null) || true
+[ -n "$size" ] || size=$(blockdev --getsize64 --flushbufs "$disk" 2>/dev/null) || true
 echo "$is $size"
-found=$(wipefs --no-act --noheadings --output TYPE,UUID "$disk" 2>&1) || { echo "unreadable $found"; exit 0; }
+[ -n "$found" ] || found=$(wipefs --no-act --noheadings --output TYPE,UUID "$disk" 2>&1) || { echo "unreadable $found"; exit 0; }
 others=0; IFS=$line_end
 for signature in $found; do
   echo "signature $signature"
@@ -57,7 +72,7 @@ done
 unset IFS
 ids=; until=$size
 # after the disk has grown, the metadata is not at its end until DRBD is resized, but the kernel knows it
-known=$(drbdadm get-gi "$name" 2>/dev/null) || known=
+[ -n "$known" ] || known=$(drbdadm get-gi "$name" 2>/dev/null) || known=
 if [ -n "$meta" ]; then
   # external metadata counts only for the disk that it describes
   case $external:$found in

@@ -15,7 +15,7 @@ is_sealed_and_unlisted() {
   case ${flags%% *} in *i*) ;; *) flags=''; return 1 ;; esac
 }
 ## The list settles only the plain cases: at most one mount under exactly this path, without escapes. findmnt also follows links.
-case $source in '' | *' '* | *\\*) is_sealed_and_unlisted || source=$(@printSource@) || : ;; esac
+case $source in '' | /dev/root | *' '* | *\\*) is_sealed_and_unlisted || source=$(@printSource@) || : ;; esac
 if [ -n "$source" ]; then echo mounted
   @damage@
   @measure@

@@ -3,7 +3,7 @@
 set --
 if command -v ifup > /dev/null; then set -- /etc/network/interfaces /etc/network/interfaces.d/*
 else echo 'without ifup'; fi
-if [ -d /run/systemd/netif ] && systemctl --quiet is-active systemd-networkd.service; then
+if [ -e /run/systemd/netif/state ] && systemctl --quiet is-active systemd-networkd.service; then
   if command -v netplan > /dev/null; then
     echo 'with netplan'
     set -- "$@" /lib/netplan/*.yaml /etc/netplan/*.yaml /run/netplan/*.yaml

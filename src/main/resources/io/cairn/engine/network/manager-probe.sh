@@ -1,7 +1,7 @@
 ## Prints the manager of each interface, failed network services, and rules that drop bridged frames.
 # shellcheck disable=SC2043 # the parameter is a list
 ## Inputs: active result (unit-state.sh sets active and result)
-if [ -d /run/systemd/netif ] && systemctl --quiet is-active systemd-networkd.service; then
+if [ -e /run/systemd/netif/state ] && systemctl --quiet is-active systemd-networkd.service; then
   for file in /run/systemd/netif/links/*; do
     [ -f "$file" ] || continue
     printf 'networkd %s %s\n' "${file##*/}" "$(sed -n 's/^ADMIN_STATE=//p' "$file")"

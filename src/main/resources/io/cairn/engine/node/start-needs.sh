@@ -26,9 +26,9 @@ done
 needs() {
   level=$1
   shift
-  systemctl show --property=Id,LoadState,ActiveState,Requires,BindsTo,Wants,Type,User,Group,DynamicUser,ExecStartPre,ExecStart \
+  { @printShown@ || systemctl show --property=Id,LoadState,ActiveState,Requires,BindsTo,Wants,Type,User,Group,DynamicUser,ExecStartPre,ExecStart \
     --property=EnvironmentFiles,WorkingDirectory,StateDirectory,CacheDirectory,LogsDirectory,ConfigurationDirectory \
-    --property=RootDirectory,RootImage,BindPaths,BindReadOnlyPaths -- "$@" | awk -v RS= -F '\n' -v level="$level" '
+    --property=RootDirectory,RootImage,BindPaths,BindReadOnlyPaths -- "$@"; } | awk -v RS= -F '\n' -v level="$level" '
     function say(how, kind, value) { print how, is["Id"], kind, value }
 ## an earlier command of the unit, or a foreign service that starts with the unit, may create the file
     function file(kind, path) {

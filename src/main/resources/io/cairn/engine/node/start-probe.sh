@@ -2,6 +2,7 @@
 each_standby() { # FUNCTION: calls it with RESOURCE LAYER:UNIT...
 @calls@
 }
+print_units() { [ "${shared_properties_exit-}" != 0 ] || printf '%s\n\n' "${unit_states-}" "${shared_properties-}"; }
 mounts=@mounts@ layers='' standbys=0 unchecked=''
 collect() { shift; layers="$layers $*" standbys=$((standbys + 1)); }
 ## Usually nothing is missing, which one check of all resources shows. It cannot tell whose a finding is.

@@ -268,7 +268,7 @@ find_processes() {
     case " $wanted " in *" $each "*) set -- "$@" "$each" ;; esac
   done
   processes=$properties
-  [ $# = 0 ] || processes=$processes$(timeout 10 systemctl show --property=MainPID,ControlGroup -- "$@")
+  [ $# = 0 ] || processes=$processes$(@unlessDescribed@timeout 10 systemctl show --property=MainPID,ControlGroup -- "$@")
 }
 
 ## Each of these servers works in its data directory, whatever has been written to the configuration since its start.
