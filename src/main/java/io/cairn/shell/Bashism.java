@@ -59,7 +59,7 @@ public enum Bashism {
     return Stream.of(values()).filter(each -> each.isIn(source)).toList();
   }
 
-  private boolean isIn(ShellSource source) {
+  boolean isIn(ShellSource source) {
     if (this == EXPANSION || this == VARIABLE) {
       return (this == EXPANSION ? source.expansions() : source.inherited())
           .stream().anyMatch(pattern.asMatchPredicate());

@@ -17,6 +17,9 @@ public record Shebang(List<String> interpreter, String script) {
   private static final Pattern SHELL =
       Pattern.compile("(?:\\S*/env (?:-S )?)?(?:\\S*/)?((?:ba|da|a|k|z)?sh)(?: .*)?");
 
+  /** A container's image may lack bash. */
+  private static final String BASH_OR_SH = "\"$(command -v bash || echo sh)\"";
+
   public Shebang {
     interpreter = List.copyOf(interpreter);
   }
@@ -31,12 +34,19 @@ public record Shebang(List<String> interpreter, String script) {
 
   /**
    * The argument of {@code sh -c} that runs the command: itself, or one line that starts its
-   * interpreter.
+   * interpreter. A command with {@code &>} gets bash, if that is installed: dash would put it in
+   * the background, and report success whatever its result.
    *
    * @param shellOptions for an interpreter that is a shell
    */
   public static String forSh(String command, String... shellOptions) {
-    return of(command).map(shebang -> shebang.line(List.of(shellOptions))).orElse(command);
+    return of(command)
+        .map(shebang -> shebang.line(List.of(shellOptions)))
+        .orElseGet(
+            () ->
+                Bashism.REDIRECT_BOTH.isIn(ShellSource.of(command))
+                    ? inShell(BASH_OR_SH + " " + Shell.join(List.of(shellOptions)), command)
+                    : command);
   }
 
   /** As in {@code bash}; empty for an interpreter of another language. */
@@ -46,19 +56,25 @@ public record Shebang(List<String> interpreter, String script) {
         .map(name -> name.group(1));
   }
 
-  /** No temporary file: a health check must not fail because a disk is full. */
   private String line(List<String> shellOptions) {
-    String print =
-        "printf %b "
-            + Shell.quote(script.replace("\\", "\\\\").replace("\n", "\\n").replace("\t", "\\t"));
     if (shell().isEmpty()) {
-      return print + " | " + Shell.join(interpreter) + " /dev/fd/3 3<&0 < /dev/null";
+      return print(script) + " | " + Shell.join(interpreter) + " /dev/fd/3 3<&0 < /dev/null";
     }
     // after "#!/bin/sh -", -c would be the name of a file
     List<String> argv =
         Stream.concat(
                 interpreter.stream().filter(word -> !word.matches("--?")), shellOptions.stream())
             .toList();
-    return "exec " + Shell.join(argv) + " -c \"$(" + print + ")\"";
+    return inShell(Shell.join(argv), script);
+  }
+
+  private static String inShell(String shell, String script) {
+    return "exec " + shell.strip() + " -c \"$(" + print(script) + ")\"";
+  }
+
+  /** No temporary file: a health check must not fail because a disk is full. */
+  private static String print(String script) {
+    return "printf %b "
+        + Shell.quote(script.replace("\\", "\\\\").replace("\n", "\\n").replace("\t", "\\t"));
   }
 }

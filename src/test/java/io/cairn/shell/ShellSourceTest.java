@@ -180,4 +180,10 @@ final class ShellSourceTest {
   void theExitStatusIsThatOfTheScript(String script) throws Exception {
     assertThat(run("dash", Shebang.forSh(script))).isEqualTo("exit 75");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"(echo lost; exit 75) &> /dev/null", "(exit 75) &>> /dev/null; true"})
+  void aRedirectionOfBashDoesNotHideAFailure(String command) throws Exception {
+    assertThat(run("dash", Shebang.forSh(command, "-e"))).isEqualTo("exit 75");
+  }
 }

@@ -56,8 +56,7 @@ public record CommandChecks(Draft draft, Cluster cluster, Problems problems) {
                 "uses bash's syntax: " + bashism.syntax())
             .because(
                 bashism == Bashism.REDIRECT_BOTH
-                    ? "Debian's sh puts the command before &> in the background. "
-                        + command.inBackground()
+                    ? "Debian's sh would put the command before &> in the background, so Cairn runs it in bash, where that is installed."
                     : "The command runs in sh, which on Debian is dash.")
             .correct(
                 bashism.portable().isEmpty()
