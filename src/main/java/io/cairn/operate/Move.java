@@ -160,7 +160,8 @@ public final class Move {
     }
     // in a split group, the named resource may be on the target already
     Drbd moving = group.hasSeveral() ? shifts.getFirst().resource() : base;
-    Optional<MemoryShortage> shortage = new MemoryBudget(to, context).moveObstacle(List.of(base));
+    Optional<MemoryShortage> shortage =
+        new MemoryBudget(to, context).moveObstacle(resources(shifts));
     if (shortage.isPresent()) {
       return withoutMemory(shortage.get());
     }
@@ -272,7 +273,11 @@ public final class Move {
                     guarded,
                     vm,
                     obstacles.warnings(base, to).toList(),
-                    new MemoryBudget(to, context).with(List.of(base))));
+                    new MemoryBudget(to, context).with(resources(shifts))));
+  }
+
+  private static List<Drbd> resources(List<ResourceRelocation> shifts) {
+    return shifts.stream().map(ResourceRelocation::resource).toList();
   }
 
   private static Feasibility impossible(Finding found) {

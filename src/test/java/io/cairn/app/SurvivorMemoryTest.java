@@ -114,6 +114,24 @@ final class SurvivorMemoryTest {
   }
 
   @Test
+  void countsTheGuestsOfAStackedResourceThatMovesWithItsLowerOne() throws IOException {
+    Context context =
+        EditedCase.of(
+            "trio/applied",
+            folder,
+            (_, text) ->
+                text.replaceFirst("\\| \\d+\n\\| ---", "| " + (32 << 20) + "\n| ---")
+                    .replace(
+                        "/srv/data }",
+                        "/srv/data }\n  web: { type: lxc, over: data, image: debian/13, memory: 48G }"));
+    Layer lower = context.cluster().layer(new LayerName("r0-lower"));
+
+    Move.Feasibility move = Move.plan(context, lower, new NodeName("near2"), Move.Mode.LIVE);
+
+    assertThat(((Move.Feasibility.Possible) move).notices()).anyMatch(it -> it.contains("NODE-26"));
+  }
+
+  @Test
   void refusesAMoveThatLeavesAGuestOff() throws IOException {
     Context context = nodes(64, 32, PRIORITY);
     assertThat(((Refusal) move(context)).why()).startsWith("mysql would not start");
