@@ -18,6 +18,7 @@ import io.cairn.shell.Shell;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -51,7 +52,8 @@ record PostgresqlLocales(Service layer, Context context) {
     if (missing.isEmpty()) {
       return Optional.empty();
     }
-    // an upgrade of the package keeps only the locales in /etc/locale.gen (locale-gen(8))
+    // An upgrade of the package keeps only the locales in /etc/locale.gen (locale-gen(8)). Some,
+    // such as en_IN, are UTF-8 without a suffix, and only that spelling generates both names.
     String script =
         """
         if ! command -v locale-gen > /dev/null; then
@@ -59,6 +61,7 @@ record PostgresqlLocales(Service layer, Context context) {
         %s
         fi
         for name in %s; do
+          ! grep -q -x -F "${name%%.*} UTF-8" /usr/share/i18n/SUPPORTED || name=${name%%.*}
           grep -q -x -F "$name UTF-8" /etc/locale.gen || printf '\\n%%s UTF-8\\n' "$name" >> /etc/locale.gen
         done
         locale-gen --keep-existing
@@ -105,8 +108,10 @@ record PostgresqlLocales(Service layer, Context context) {
 
   private String defaultsOf(NodeName active, NodeName standby) {
     List<String> defaults = values(active, DEFAULT);
-    boolean areAvailable =
-        defaults.stream().allMatch(each -> each.matches("(?i).*(=\\W?(C|POSIX)|\\.UTF-?8)\\W?"));
+    // pg_createcluster refuses a default that is not generated
+    String generated = chosen(active).map("|%s"::formatted).collect(Collectors.joining());
+    String available = "\\w+=\\W?(C|POSIX|(C" + generated + ")\\.(?i:UTF-?8))\\W?";
+    boolean areAvailable = defaults.stream().allMatch(each -> each.matches(available));
     return !areAvailable || defaults.equals(values(standby, DEFAULT))
         ? ""
         : """

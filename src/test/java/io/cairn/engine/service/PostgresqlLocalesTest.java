@@ -82,6 +82,10 @@ final class PostgresqlLocalesTest {
             locales("locale C\nlocale-default LANG=de_DE@euro\n", GERMAN).asOnActiveNode(STANDBY))
         .isEmpty();
     assertThat(
+            locales(GERMAN + "locale-default LC_TIME=fr_FR.UTF-8\n", GERMAN)
+                .asOnActiveNode(STANDBY))
+        .isEmpty();
+    assertThat(
             locales("locale C\nlocale-default LANG=$(id).UTF-8\ntime-zone a;id\n", "locale C\n")
                 .asOnActiveNode(STANDBY))
         .isEmpty();
