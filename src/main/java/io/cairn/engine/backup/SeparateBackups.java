@@ -33,6 +33,6 @@ final class SeparateBackups {
             "one backup of all data of the service")
         .because(
             "The service depends on several DRBD resources, and each layer is backed up at its own time. A database may not start from these backups, or be corrupt.",
-            "Let the service's own backup tool write to another file system, and give these layers 'backup: false'.");
+            "Put these file systems into one volume group over one DRBD resource. Or let the service's own backup tool write to another file system, and give these layers 'backup: false'.");
   }
 }
