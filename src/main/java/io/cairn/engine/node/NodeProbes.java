@@ -2,10 +2,10 @@ package io.cairn.engine.node;
 
 import io.cairn.contract.Engines;
 import io.cairn.contract.ExportMarker;
+import io.cairn.contract.LayerScripts;
 import io.cairn.contract.NotifyMarker;
 import io.cairn.contract.ReleaseMarker;
 import io.cairn.contract.Smart;
-import io.cairn.contract.TimerMarker;
 import io.cairn.contract.TunnelMarker;
 import io.cairn.contract.UpsMarker;
 import io.cairn.contract.fact.Distribution;
@@ -61,7 +61,7 @@ final class NodeProbes {
                 UpsMarker.SCRIPT,
                 TunnelMarker.SCRIPT,
                 ReleaseMarker.SCRIPT,
-                TimerMarker.SCRIPT,
+                LayerScripts.TIMER.probe(),
                 ExportMarker.SCRIPT,
                 OmittedLayerHealth.probe(node, cluster, new Engines(needs.engines())),
                 scope == Scope.FULL ? Smart.SCRIPT : "",

@@ -1,8 +1,8 @@
 package io.cairn.engine.notify;
 
+import io.cairn.contract.LayerScripts;
 import io.cairn.contract.NotifyMarker;
 import io.cairn.contract.Smart;
-import io.cairn.contract.TimerMarker;
 import io.cairn.contract.fact.AdminState;
 import io.cairn.contract.fact.FailureSimulation;
 import io.cairn.contract.step.Locks;
@@ -45,7 +45,7 @@ final class Watcher {
                 part("storage.sh")
                     .withShell("smart", Smart.within(Duration.ofMinutes(2)).indent(2).strip()),
                 part("workloads.sh")
-                    .withShell("timers", TimerMarker.DIRECTORY)
+                    .withShell("timers", LayerScripts.TIMER.directory())
                     .withShell("markers", AdminState.MARKERS),
                 part("membership.sh"),
                 part("takeover.sh")

@@ -3,9 +3,9 @@ package io.cairn.engine.timer;
 import io.cairn.contract.Activatable;
 import io.cairn.contract.Context;
 import io.cairn.contract.LayerGuide;
+import io.cairn.contract.LayerScripts;
 import io.cairn.contract.LayerState;
 import io.cairn.contract.Requirements;
-import io.cairn.contract.TimerMarker;
 import io.cairn.contract.fact.NodeFacts;
 import io.cairn.contract.fact.Probe;
 import io.cairn.contract.step.Condition;
@@ -65,7 +65,7 @@ public final class TimerEngine implements Activatable {
   private static List<Step> on(NodeName node, NodeFacts facts, Context context) {
     List<LayerName> declared = timers(context.cluster(), node).map(Timer::name).toList();
     List<LayerName> obsolete =
-        TimerMarker.on(facts).stream().filter(name -> !declared.contains(name)).toList();
+        LayerScripts.TIMER.on(facts).stream().filter(name -> !declared.contains(name)).toList();
     return Stream.concat(
             obsolete.stream()
                 .map(

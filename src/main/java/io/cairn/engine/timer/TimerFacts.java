@@ -1,6 +1,6 @@
 package io.cairn.engine.timer;
 
-import io.cairn.contract.TimerMarker;
+import io.cairn.contract.LayerScripts;
 import io.cairn.contract.fact.NodeFacts;
 import io.cairn.contract.fact.Probe;
 import io.cairn.graph.Timer;
@@ -22,7 +22,7 @@ record TimerFacts(List<String> lines) {
         for link in %1$s; do [ ! -L "$link" ] || printf 'link %%s\\n' "$link"; done
         [ ! -e %2$s ] || sh %2$s report
         """
-            .formatted(files.anyLink(), TimerMarker.path(files.layer().name())));
+            .formatted(files.anyLink(), LayerScripts.TIMER.path(files.layer().name())));
   }
 
   static TimerFacts of(Timer layer, NodeFacts facts) {

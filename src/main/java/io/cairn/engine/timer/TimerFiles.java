@@ -1,6 +1,6 @@
 package io.cairn.engine.timer;
 
-import io.cairn.contract.TimerMarker;
+import io.cairn.contract.LayerScripts;
 import io.cairn.contract.fact.AdminState;
 import io.cairn.contract.step.ManagedFile;
 import io.cairn.contract.systemd.Units;
@@ -44,7 +44,7 @@ record TimerFiles(Timer layer, Cluster cluster) {
 
   ManagedFile script() {
     return ManagedFile.whole(
-            TimerMarker.path(layer.name()),
+            LayerScripts.TIMER.path(layer.name()),
             Script.resource(TimerFiles.class, "timer.sh")
                 .with("timer", layer.unit())
                 .with("job", layer.jobUnit())
@@ -102,7 +102,7 @@ record TimerFiles(Timer layer, Cluster cluster) {
             KillMode=control-group
             TimeoutStopSec=20
             """
-                .formatted(TimerMarker.path(layer.name()))
+                .formatted(LayerScripts.TIMER.path(layer.name()))
             + command());
   }
 

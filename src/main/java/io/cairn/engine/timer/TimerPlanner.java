@@ -1,7 +1,7 @@
 package io.cairn.engine.timer;
 
 import io.cairn.contract.Context;
-import io.cairn.contract.TimerMarker;
+import io.cairn.contract.LayerScripts;
 import io.cairn.contract.fact.NodeFacts;
 import io.cairn.contract.step.Command;
 import io.cairn.contract.step.Condition;
@@ -57,7 +57,7 @@ record TimerPlanner(Timer layer, NodeName node, Context context) {
    * elapse at once (systemd, timer.c, timer_enter_waiting). Its stop leaves a running job alone.
    */
   private Step.Builder install(TimerFiles files, NodeFacts facts) {
-    boolean exists = TimerMarker.on(facts).contains(layer.name());
+    boolean exists = LayerScripts.TIMER.on(facts).contains(layer.name());
     boolean hasOtherUnit = exists && facts.file(files.timer().path()).isMissing();
     return Step.layer(layer.name(), "install", node)
         .says(
@@ -162,6 +162,7 @@ record TimerPlanner(Timer layer, NodeName node, Context context) {
 
   /** The script on the node knows the units, also when the file no longer does. */
   static Command removal(LayerName timer) {
-    return Command.script("[ ! -e %1$s ] || sh %1$s remove".formatted(TimerMarker.path(timer)));
+    return Command.script(
+        "[ ! -e %1$s ] || sh %1$s remove".formatted(LayerScripts.TIMER.path(timer)));
   }
 }

@@ -2,10 +2,10 @@ package io.cairn.engine.timer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cairn.contract.LayerScripts;
 import io.cairn.contract.NotifyMarker;
 import io.cairn.contract.ScratchRoot;
 import io.cairn.contract.Stack;
-import io.cairn.contract.TimerMarker;
 import io.cairn.contract.step.Command;
 import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
@@ -136,7 +136,7 @@ final class TimerEngineTest {
             afterInstalling(
                 "unit: own.timer",
                 "cd /etc/systemd/system; find * ! -type d; "
-                    + TimerMarker.SCRIPT
+                    + LayerScripts.TIMER.probe()
                     + "; tidy remove; find . /usr/local/lib ! -type d"))
         .isEqualTo(
             """
