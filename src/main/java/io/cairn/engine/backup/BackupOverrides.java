@@ -4,6 +4,7 @@ import io.cairn.contract.Context;
 import io.cairn.contract.Quiescable;
 import io.cairn.contract.Workload;
 import io.cairn.graph.Layer;
+import io.cairn.graph.Luks;
 import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
 import io.cairn.graph.name.NodeName;
@@ -59,7 +60,9 @@ record BackupOverrides(Context context, Backup backup) {
       }
       variables.put("untried", item.isTriedWeekly(backup) ? "" : "yes");
     } else {
-      variables.put("trial", trial(List.of(layer)));
+      String trial = trial(List.of(layer));
+      variables.put("trial", trial);
+      variables.put("encrypted", !trial.isEmpty() && isEncrypted(layer, node) ? "yes" : "");
       Layer user =
           VmDisks.userOf(layer, context.cluster())
               .filter(context.cluster().bottomUpOn(node)::contains)
@@ -76,6 +79,12 @@ record BackupOverrides(Context context, Backup backup) {
               });
     }
     return variables;
+  }
+
+  /** Whether a luks layer is below the layer on that node, which then has cryptsetup. */
+  private boolean isEncrypted(Layer layer, NodeName node) {
+    return Luks.among(context.cluster().downFrom(layer)).stream()
+        .anyMatch(context.cluster().bottomUpOn(node)::contains);
   }
 
   private List<Layer> over(Layer layer) {

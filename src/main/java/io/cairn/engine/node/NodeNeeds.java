@@ -10,6 +10,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Luks;
 import io.cairn.graph.Service;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.node.Tunnel;
 import io.cairn.graph.policy.Failover;
@@ -72,6 +73,12 @@ public record NodeNeeds(List<Engine> engines) {
     ofLayers(cluster, node).forEach(needs -> packages.addAll(needs.packages()));
     if (cluster.backup().isPresent() && !cluster.bottomUpOn(node).isEmpty()) {
       packages.addAll(List.of("restic", "openssh-client"));
+      // the restore test keeps the copy of an encrypted VM in an ext4 of its own
+      if (cluster.bottomUpOn(node).stream()
+          .filter(VirtualMachine.class::isInstance)
+          .anyMatch(vm -> !Luks.among(cluster.downFrom(vm)).isEmpty())) {
+        packages.add("e2fsprogs");
+      }
     }
     if (cluster.bottomUpOn(node).stream()
         .anyMatch(

@@ -3,7 +3,7 @@
 ## Inputs: cluster verb
 
 layer=${2-} tag=${2-} run=/run/cairn/backup
-without='' before='' trial='' untried='' locked='' retried='' shared='' delay=0 skipped=''
+without='' before='' trial='' encrypted='' untried='' locked='' retried='' shared='' delay=0 skipped=''
 # shellcheck disable=SC2016
 hold='[ ! -d "$1" ] || fsfreeze --freeze "$1"' go_on='[ ! -d "$1" ] || fsfreeze --unfreeze "$1"'
 about "$layer"

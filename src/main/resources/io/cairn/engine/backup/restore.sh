@@ -1,6 +1,6 @@
 #!/bin/sh
 # shellcheck disable=SC2034 # a part of backup.sh, which is also checked as a whole
-## Inputs: cluster device from home mount own run snapshots target without
+## Inputs: cluster device encrypted from home mount own run snapshots target without
 
 refuse() { echo "$*" >&2; exit 1; }
 
@@ -82,21 +82,62 @@ verify_device() {
   # one VM at a time, or each would count on the same free space and memory
   [ -z "$trial" ] || { exec 8> "$run/_trial.lock"; flock 8; }
   need=$(blockdev --getsize64 "$from")
-  aside=${RESTIC_CACHE_DIR%/*}/trial-$layer.img
+  aside=${RESTIC_CACHE_DIR%/*}/trial-$layer.img scratch=''
   rm -f -- "$aside"
   if [ -n "$trial" ] && measure_free "${aside%/*}" && [ "$((need * 2))" -ge "$free" ]; then
     unstarted="no room to start $layer, so its backup was only read: twice $(mebibytes "$need") must be free in $limit"
     trial=
   fi
-  trap 'rm -f -- "$aside"' EXIT
+  trap drop_image EXIT
+  if [ -n "$trial" ] && [ -n "$encrypted" ] && ! open_scratch; then
+    unproven "no encrypted space could be set up for the restore test: $(last_lines "$said")"
+    drop_image
+    trap - EXIT
+    return 1
+  fi
   progress "reading the last backup of $layer"
   got=$(at_place dump "$id" "/$layer.img" | take_image)
   if [ "$got" = "$need" ]; then start_copy
   else unproven "the last backup could not be read completely, or differs in size from $from"; false; fi
   result=$?
-  rm -f -- "$aside"
+  drop_image
   trap - EXIT
   return $result
+}
+
+# Turns the file $aside into a file system under a random key that only the kernel has, and moves $aside into it
+# (cryptsetup(8), "Passphrase processing for PLAIN mode"). On failure, $said is the reason.
+#
+# Directly on dm-crypt the image could not be sparse, since a hole decrypts to noise, and udev would scan the guest's disk.
+# A kill needs no cleanup: the mount ends with this mount namespace, the mapping with the mount (cryptsetup-close(8),
+# --deferred), and cryptsetup's loop device, which alone holds the file, with the mapping (lib/utils_loop.c, LO_FLAGS_AUTOCLEAR).
+open_scratch() {
+  # _trial.lock protects the mapping. Its name has no hyphen, so it is not that of a logical volume.
+  scratch=$run/_scratch
+  # left by a kill before the deferred close
+  close_scratch
+  said=$({
+    # the margin is for ext4's metadata
+    (umask 077; truncate --size=$(((need + need / 32) / 1048576 + 64))M -- "$aside") &&
+      # fails if the name is in use, so mkfs gets no other device than this new one
+      cryptsetup open --batch-mode --type plain --cipher aes-xts-plain64 --key-size 512 --key-file /dev/urandom "$aside" cairn_trial &&
+      mkfs.ext4 -q -b 4096 -m 0 -T largefile4 -O ^has_journal -E nodiscard /dev/mapper/cairn_trial &&
+      mkdir -p "$scratch" &&
+      mount -t ext4 -o noinit_itable /dev/mapper/cairn_trial "$scratch" &&
+      cryptsetup close --deferred cairn_trial &&
+      rm -- "$aside"
+  } 2>&1 < /dev/null) || return 1
+  aside=$scratch/$layer.img
+}
+close_scratch() {
+  umount "$scratch" 2> /dev/null || :
+  cryptsetup close cairn_trial > /dev/null 2>&1 || :
+}
+
+# The image goes first, or the unmount would write out its dirty pages while a failover waits.
+drop_image() {
+  rm -f -- "$aside"
+  [ -z "$scratch" ] || close_scratch
 }
 
 # Prints the size of the image, and saves the image if it is to be started.
@@ -111,6 +152,8 @@ start_copy() {
   said=$(copy=$aside sh -eu -c "$trial" 2>&1) || { unproven "$(last_lines "$said")"; return 1; }
 }
 
+# The copy stays in the file system itself, and so is encrypted if that is. restic's cache on the system disk has only
+# encrypted files, as read from the repository (its doc/cache.rst).
 verify_files() {
   mount_private || { unproven "$said"; return 1; }
   aside=$own/trial

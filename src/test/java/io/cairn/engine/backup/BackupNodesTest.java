@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cairn.contract.Context;
 import io.cairn.contract.Stack;
 import io.cairn.contract.StoredBackup;
+import io.cairn.contract.fact.Distribution;
 import io.cairn.contract.step.Command;
 import io.cairn.contract.step.ManagedFile;
 import io.cairn.contract.step.Step;
@@ -12,6 +13,7 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.lvm.LvmEngine;
 import io.cairn.engine.machine.VmEngine;
+import io.cairn.engine.node.NodeNeeds;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
@@ -177,6 +179,30 @@ class BackupNodesTest {
         (InPlaceRestore.Feasibility.Possible)
             InPlaceRestore.of(stack.layer(layer), id, stack.context(), List::of);
     assertThat(Stack.ids(feasibility.change().steps())).containsExactly(steps.split(" "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"secret, true", "vg, false"})
+  void onlyTheCopyOfAVmOverLuksIsEncrypted(String group, boolean isEncrypted) {
+    Context context =
+        stack(
+                """
+                crypt: { type: luks, over: /dev/vdc }
+                  secret: { type: vg, over: crypt }
+                  system: { type: lv, over: %s, size: 16M, nodes: [n1] }
+                  web: { type: kvm, over: system, image: debian/13 }"""
+                    .formatted(group))
+            .with(new VmEngine())
+            .context();
+    Cluster cluster = context.cluster();
+    NodeName node = new NodeName("n1");
+    String settings = new BackupOverrides(context, cluster.backup().orElseThrow()).of(node);
+    assertThat(settings.contains("encrypted=yes")).as(settings).isEqualTo(isEncrypted);
+    assertThat(
+            new NodeNeeds(List.of())
+                .packages(cluster, node, new Distribution.Debian("13"))
+                .contains("e2fsprogs"))
+        .isEqualTo(isEncrypted);
   }
 
   private static List<String> restoredOn(String layer, String id) {
