@@ -78,8 +78,7 @@ record LuksChecks(Draft draft, DraftStack stack, Problems problems) {
                       + name
                       + "' is encrypted, but the backup password is a plain file on the system disk",
                   "")
-              .because(
-                  "The repository's credentials are there too, and the restore test of a VM writes its disk there.")
+              .because("The repository's credentials are there too, whatever 'unlock' is.")
               .correct("encrypt the system disks, or erase them before they leave your site"));
     }
   }
