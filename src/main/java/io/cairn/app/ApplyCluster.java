@@ -9,6 +9,7 @@ import io.cairn.app.session.ExportPasswords;
 import io.cairn.app.session.FenceCredentials;
 import io.cairn.app.session.InteractiveApprover;
 import io.cairn.app.session.Invocation;
+import io.cairn.app.session.RecordedApply;
 import io.cairn.app.session.Session;
 import io.cairn.app.session.WebhookUrl;
 import io.cairn.contract.Context;
@@ -60,12 +61,13 @@ public record ApplyCluster(Invocation invocation, AcceptedLoss loss, boolean may
       if (mayDowngrade) {
         session.connection().allowDowngrade();
       }
+      String text = invocation.source().text();
       selection = part.apply(session.cluster());
       Context before = session.connection().survey().acceptingLoss(loss.in(session.cluster()));
-      session.expect(() -> List.of(ApplyOutcomes.storePlan(invocation.source().text(), before)));
+      session.expect(() -> List.of(ApplyOutcomes.storePlan(text, before)));
       FenceCredentials approval = new FenceCredentials(session, before, approver.apply(session));
-      Apply.Outcome outcome = Apply.run(session.connection(), before, selection, approval);
-      result = ApplyOutcomes.finish(outcome, invocation.source().text(), before, session);
+      RecordedApply apply = new RecordedApply(session, text, selection);
+      result = apply.finish(apply.run(before, approval), before);
       if (result == Result.DONE && mayDowngrade && selection.isAll()) {
         Plan last = Plan.of(new NewerScripts(before).recordDowngrade());
         result = Result.of(last.isEmpty() || session.run(last));

@@ -3,9 +3,9 @@ package io.cairn.app;
 import io.cairn.app.cloud.CloudInstances;
 import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
-import io.cairn.app.session.ApplyOutcomes;
 import io.cairn.app.session.InteractiveApprover;
 import io.cairn.app.session.Invocation;
+import io.cairn.app.session.RecordedApply;
 import io.cairn.app.session.Session;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.edit.SizeEdit;
@@ -18,7 +18,7 @@ import io.cairn.graph.node.InstanceSpec;
 import io.cairn.graph.node.Node;
 import io.cairn.graph.node.ProvisionedNode;
 import io.cairn.graph.unit.Size;
-import io.cairn.operate.Apply;
+import io.cairn.plan.Selection;
 import io.cairn.view.plan.PlanJson;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -113,9 +113,8 @@ record CloudVolumeGrowth(Invocation invocation, ClusterFile file, List<Disk> dis
     instances.create(invocation.yes(), () -> invocation.source().replace("grow", after));
     try (Session session = invocation.changing(command)) {
       Context context = session.survey();
-      Apply.Outcome outcome =
-          Apply.run(session.connection(), context, new InteractiveApprover(session));
-      return ApplyOutcomes.finish(outcome, after, context, session);
+      RecordedApply apply = new RecordedApply(session, after, Selection.ALL);
+      return apply.finish(apply.run(context, new InteractiveApprover(session)), context);
     }
   }
 

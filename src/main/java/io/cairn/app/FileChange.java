@@ -5,11 +5,13 @@ import io.cairn.app.port.UserException;
 import io.cairn.app.session.ApplyOutcomes;
 import io.cairn.app.session.InteractiveApprover;
 import io.cairn.app.session.Invocation;
+import io.cairn.app.session.RecordedApply;
 import io.cairn.app.session.Session;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.contract.Context;
 import io.cairn.operate.Apply;
 import io.cairn.plan.Planner;
+import io.cairn.plan.Selection;
 import io.cairn.view.plan.PlanJson;
 import java.util.function.Predicate;
 
@@ -54,14 +56,16 @@ record FileChange(
       Context context = session.survey();
       Apply.Approver approver =
           new InteractiveApprover(session).after(planned -> isApproved(planned, session, text));
-      Apply.Outcome outcome = Apply.run(session.connection(), context, approver);
+      RecordedApply apply = new RecordedApply(session, text, Selection.ALL);
+      Apply.Outcome outcome = apply.run(context, approver);
       if (outcome instanceof Apply.Outcome.NothingToDo(var planned)) {
         requirePossible(planned);
         invocation.source().replace(verb, text);
+        apply.complete();
         session.say(unchanged);
         return ApplyOutcomes.store(text, context, session);
       }
-      return ApplyOutcomes.finish(outcome, text, context, session);
+      return apply.finish(outcome, context);
     }
   }
 

@@ -6,6 +6,7 @@ import io.cairn.app.port.UserException;
 import io.cairn.app.session.ApplyOutcomes;
 import io.cairn.app.session.InteractiveApprover;
 import io.cairn.app.session.Invocation;
+import io.cairn.app.session.RecordedApply;
 import io.cairn.app.session.Session;
 import io.cairn.contract.Context;
 import io.cairn.graph.name.LayerName;
@@ -14,6 +15,7 @@ import io.cairn.operate.Apply;
 import io.cairn.operate.NodeReplacement;
 import io.cairn.operate.Refusal;
 import io.cairn.plan.Plan;
+import io.cairn.plan.Selection;
 import java.util.stream.Collectors;
 
 /** {@code cairn replace}: rebuilds a node on a new server, or drops a lost cache device. */
@@ -38,9 +40,9 @@ public record ReplaceNode(Invocation invocation, String node, boolean isDryRun) 
           }
           Apply.Approver approver =
               new InteractiveApprover(session).after(_ -> isApproved(rebuild, recreate));
-          Apply.Outcome outcome = Apply.run(session.connection(), context, approver);
-          Result result =
-              ApplyOutcomes.finish(outcome, invocation.source().text(), context, session);
+          RecordedApply apply =
+              new RecordedApply(session, invocation.source().text(), Selection.ALL);
+          Result result = apply.finish(apply.run(context, approver), context);
           session.showStatus();
           yield result;
         }

@@ -1,10 +1,10 @@
 package io.cairn.app;
 
 import io.cairn.app.port.Result;
-import io.cairn.app.session.ApplyOutcomes;
 import io.cairn.app.session.ExportPasswords;
 import io.cairn.app.session.FenceCredentials;
 import io.cairn.app.session.Invocation;
+import io.cairn.app.session.RecordedApply;
 import io.cairn.app.session.Session;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.contract.Context;
@@ -84,9 +84,9 @@ public record StartLab(Invocation invocation) {
   private Result apply() {
     try (Session session = invocation.changing("cairn lab up")) {
       Context before = session.survey();
-      Apply.Outcome outcome =
-          Apply.run(session.connection(), before, new FenceCredentials(session, before, _ -> true));
-      Result result = ApplyOutcomes.finish(outcome, invocation.source().text(), before, session);
+      RecordedApply apply = new RecordedApply(session, invocation.source().text(), Selection.ALL);
+      Apply.Outcome outcome = apply.run(before, new FenceCredentials(session, before, _ -> true));
+      Result result = apply.finish(outcome, before);
       if (result == Result.DONE) {
         new ExportPasswords(session).askForMissing(before, Selection.ALL);
         session.showStatus();

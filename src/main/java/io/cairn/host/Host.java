@@ -36,6 +36,11 @@ public interface Host extends AutoCloseable {
     return run(script, "", progress);
   }
 
+  /** Whether a connection is open, so that a script needs no login. A recording has none. */
+  default boolean isConnected() {
+    return false;
+  }
+
   /**
    * Logs in again and closes the old connection. The new one takes over the node lock: it is
    * already waiting when the old one releases it. If that fails, the next script opens a new

@@ -111,6 +111,11 @@ public final class SshHost implements Host {
   }
 
   @Override
+  public synchronized boolean isConnected() {
+    return connection != null;
+  }
+
+  @Override
   public synchronized void renew() {
     isRenewed = true;
     Connection old = connection;

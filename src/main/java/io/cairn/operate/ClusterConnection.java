@@ -29,8 +29,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -276,6 +278,27 @@ public final class ClusterConnection {
     } finally {
       watcher.answered();
     }
+  }
+
+  /** The nodes to which a connection is open. */
+  public List<NodeName> connected() {
+    return hosts.values().stream().filter(Host::isConnected).map(Host::node).toList();
+  }
+
+  /** Runs a script that is no step on these nodes at once, and gives up after that silence. */
+  public Map<NodeName, ScriptOutcome> askAll(
+      Collection<NodeName> nodes, String script, Duration silence) {
+    Map<NodeName, CompletableFuture<ScriptOutcome>> asked = new LinkedHashMap<>();
+    for (NodeName node : nodes) {
+      Host host = Objects.requireNonNull(hosts.get(node));
+      asked.put(
+          node,
+          CompletableFuture.supplyAsync(
+              () -> host.query(script, silence, _ -> {}), host.threads()::start));
+    }
+    Map<NodeName, ScriptOutcome> outcomes = new LinkedHashMap<>();
+    asked.forEach((node, outcome) -> outcomes.put(node, outcome.join()));
+    return outcomes;
   }
 
   /**

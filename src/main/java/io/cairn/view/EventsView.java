@@ -8,6 +8,7 @@ import io.cairn.view.format.Json;
 import io.cairn.view.terminal.Color;
 import io.cairn.view.terminal.Screen;
 import io.cairn.view.terminal.Table;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -39,7 +40,12 @@ public final class EventsView {
 
   /** The event's time in UTC. */
   public static String time(ClusterEvent event) {
-    return TIME.format(event.time());
+    return time(event.time());
+  }
+
+  /** A time in UTC. */
+  public static String time(Instant time) {
+    return TIME.format(time);
   }
 
   /** Without the cluster's name, with which every title begins. */

@@ -1,13 +1,16 @@
 package io.cairn.cli;
 
+import io.cairn.app.revision.RecordStore;
 import io.cairn.app.session.AppContext;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
 import io.cairn.contract.Engines;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.name.NodeName;
 import io.cairn.graph.node.Node;
 import io.cairn.host.Host;
 import io.cairn.host.NodeLock;
+import io.cairn.host.ScriptOutcome;
 import io.cairn.host.ShellChannel;
 import io.cairn.host.SshHost;
 import io.cairn.operate.ClusterConnection;
@@ -20,8 +23,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Where somebody types commands: a folder with the example's cluster file, and nodes that are
@@ -115,7 +120,47 @@ final class Desk {
 
   // the claim is for a lock of the whole machine: here nobody changes anything but these folders
   private Host host(Node node, NodeLock claim) {
-    return new SshHost(node.name(), () -> dial(node.name().text()), new NodeLock.Reading());
+    return new WithOwnRecords(
+        new SshHost(node.name(), () -> dial(node.name().text()), new NodeLock.Reading()),
+        records(node.name().text()));
+  }
+
+  /** What stands for the node's directory of revisions. */
+  Path records(String node) {
+    return folder.resolve("nodes").resolve(node + "-state/revisions");
+  }
+
+  /** A node that keeps its records in that directory instead of this computer's own. */
+  private record WithOwnRecords(Host host, Path records) implements Host {
+    @Override
+    public NodeName node() {
+      return host.node();
+    }
+
+    @Override
+    public ScriptOutcome run(String script, String input, Consumer<String> progress) {
+      return host.run(script, input, progress);
+    }
+
+    @Override
+    public ScriptOutcome query(String script, Duration silence, Consumer<String> progress) {
+      return host.query(script.replace(RecordStore.ROOT, records.toString()), silence, progress);
+    }
+
+    @Override
+    public boolean isConnected() {
+      return host.isConnected();
+    }
+
+    @Override
+    public void renew() {
+      host.renew();
+    }
+
+    @Override
+    public void close() {
+      host.close();
+    }
   }
 
   private ShellChannel dial(String node) throws IOException {

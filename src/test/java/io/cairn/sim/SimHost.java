@@ -60,6 +60,11 @@ final class SimHost implements Host {
   }
 
   @Override
+  public boolean isConnected() {
+    return host.isConnected();
+  }
+
+  @Override
   public void renew() {
     isToBeRenewed = true;
   }

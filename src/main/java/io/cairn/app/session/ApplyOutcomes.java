@@ -70,8 +70,7 @@ public final class ApplyOutcomes {
   }
 
   /** Reports the outcome of applying that text; after a success, stores the text on the nodes. */
-  public static Result finish(
-      Apply.Outcome outcome, String text, Context surveyed, Session session) {
+  static Result finish(Apply.Outcome outcome, String text, Context surveyed, Session session) {
     Result result = report(outcome, session);
     return result == Result.DONE ? store(text, surveyed, session) : result;
   }

@@ -6,6 +6,7 @@ import io.cairn.app.port.ProgressListener;
 import io.cairn.app.port.Reporter;
 import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
+import io.cairn.app.revision.RecordStore;
 import io.cairn.contract.Context;
 import io.cairn.contract.UnansweredProbes;
 import io.cairn.diagnostic.Finding;
@@ -50,6 +51,11 @@ public final class Session implements AutoCloseable {
 
   public ClusterConnection connection() {
     return connection;
+  }
+
+  /** The nodes' records of revisions and commands. */
+  public RecordStore records() {
+    return new RecordStore(connection, reporter());
   }
 
   public Layer layer(String name) {

@@ -86,7 +86,8 @@ public final class FromEdit {
     return file.word(ServiceFileGrammar.CONTENT).map(Value.Word::text);
   }
 
-  private static List<ServiceFile> files(Layer layer) {
+  /** The entries of the layer's {@code files}. */
+  public static List<ServiceFile> files(Layer layer) {
     if (layer instanceof Lxc container) {
       return container.contents().files();
     }

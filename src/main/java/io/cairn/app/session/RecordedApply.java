@@ -1,0 +1,107 @@
+package io.cairn.app.session;
+
+import io.cairn.app.port.Result;
+import io.cairn.app.revision.Inputs;
+import io.cairn.app.revision.LastRevisions;
+import io.cairn.app.revision.Revision;
+import io.cairn.contract.Context;
+import io.cairn.contract.step.ScriptGeneration;
+import io.cairn.graph.name.LayerName;
+import io.cairn.graph.name.NodeName;
+import io.cairn.operate.Apply;
+import io.cairn.plan.Planner;
+import io.cairn.plan.Selection;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** An apply that the nodes record as a revision: before its first step, and after its last. */
+public final class RecordedApply {
+  private final Session session;
+  private final LastRevisions last;
+  private final Inputs inputs;
+  private final Selection selection;
+  private Optional<Revision> begun = Optional.empty();
+
+  /** Reads the nodes' last revisions; the session must have surveyed them. */
+  public RecordedApply(Session session, String text, Selection selection) {
+    this.session = session;
+    this.last = session.records().last();
+    this.inputs = last.inputs(text, session.cluster());
+    this.selection = selection;
+  }
+
+  /** Like {@link Apply#run}. */
+  public Apply.Outcome run(Context before, Apply.Approver approver) {
+    Apply.Outcome outcome =
+        Apply.run(session.connection(), before, selection, new Beginning(approver));
+    if (outcome instanceof Apply.Outcome.Applied) {
+      complete();
+    }
+    return outcome;
+  }
+
+  /** Reports the outcome; after a success, the nodes have the text, also for their backups. */
+  public Result finish(Apply.Outcome outcome, Context before) {
+    Result result = ApplyOutcomes.finish(outcome, inputs.text(), before, session);
+    if (outcome instanceof Apply.Outcome.NothingToDo) {
+      complete();
+    }
+    return result;
+  }
+
+  /** Records that the nodes match the text. */
+  public void complete() {
+    Revision revision = begun.orElseGet(this::revision).completed();
+    write(revision);
+  }
+
+  private void write(Revision revision) {
+    session.records().write(revision, last.without(revision));
+  }
+
+  private Revision revision() {
+    return last.repeatedBy(inputs).orElseGet(this::next);
+  }
+
+  private Revision next() {
+    return new Revision(
+        last.highest() + 1,
+        last.newest().stream().findFirst().map(parent -> parent.inputs().digest()).orElse(""),
+        session.cluster().name().toString(),
+        inputs,
+        Invocation.user(),
+        Instant.now().truncatedTo(ChronoUnit.SECONDS),
+        ScriptGeneration.CURRENT,
+        Stream.concat(
+                selection.nodes().stream().map(NodeName::text),
+                selection.layers().stream().map(LayerName::text))
+            .toList(),
+        /* isComplete= */ false);
+  }
+
+  /** Records the revision once its plan is approved. */
+  private final class Beginning implements Apply.Approver {
+    private final Apply.Approver approver;
+
+    Beginning(Apply.Approver approver) {
+      this.approver = approver;
+    }
+
+    @Override
+    public boolean approves(Planner.Result planned) {
+      if (!approver.approves(planned)) {
+        return false;
+      }
+      begun = Optional.of(revision());
+      begun.filter(revision -> !revision.isComplete()).ifPresent(RecordedApply.this::write);
+      return true;
+    }
+
+    @Override
+    public boolean approvesMore(Planner.Result more) {
+      return approver.approvesMore(more);
+    }
+  }
+}
