@@ -33,10 +33,6 @@ record NamedServers(Invocation invocation, List<String> hosts, Optional<String> 
   /** Surveys them in that way; each must answer, and have its own host name. */
   List<ForeignServer> survey(Function<Session, Context> surveyor) {
     List<SshTarget> targets = hosts.stream().map(NamedServers::target).toList();
-    if (invocation.isLab() && name.isEmpty()) {
-      throw new UserException(
-          "which lab? Add --name LAB: the name of the cluster that it was made for.");
-    }
     try (Session session = open()) {
       Observed observed = surveyor.apply(session).observed();
       List<ForeignServer> servers = new ArrayList<>();
@@ -53,6 +49,10 @@ record NamedServers(Invocation invocation, List<String> hosts, Optional<String> 
 
   /** A session whose nodes are the servers, in their order. */
   Session open() {
+    if (invocation.isLab() && name.isEmpty()) {
+      throw new UserException(
+          "which lab? Add --name LAB: the name of the cluster that it was made for.");
+    }
     return invocation.reading(bare(hosts.stream().map(NamedServers::target).toList()));
   }
 

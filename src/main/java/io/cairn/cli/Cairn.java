@@ -30,6 +30,7 @@ import io.cairn.cli.command.NotifyCommand;
 import io.cairn.cli.command.PauseCommand;
 import io.cairn.cli.command.PlanCommand;
 import io.cairn.cli.command.ProtectCommand;
+import io.cairn.cli.command.PullCommand;
 import io.cairn.cli.command.RejoinCommand;
 import io.cairn.cli.command.ReleaseCommand;
 import io.cairn.cli.command.RenameCommand;
@@ -122,6 +123,7 @@ public final class Cairn implements Callable<Integer>, RootCommand {
           CloneCommand.class,
           BackupCommand.class,
           LuksCommand.class,
+          PullCommand.class,
           FailoverCommand.class,
           RejoinCommand.class,
           ReplaceCommand.class,

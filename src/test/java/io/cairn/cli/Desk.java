@@ -120,9 +120,10 @@ final class Desk {
 
   // the claim is for a lock of the whole machine: here nobody changes anything but these folders
   private Host host(Node node, NodeLock claim) {
+    // a server on the command line has no name yet
+    String name = node.name().text().equals("server1") ? node.ssh().host() : node.name().text();
     return new WithOwnRecords(
-        new SshHost(node.name(), () -> dial(node.name().text()), new NodeLock.Reading()),
-        records(node.name().text()));
+        new SshHost(node.name(), () -> dial(name), new NodeLock.Reading()), records(name));
   }
 
   /** What stands for the node's directory of revisions. */

@@ -1,6 +1,7 @@
 package io.cairn.app.revision;
 
 import io.cairn.app.port.Reporter;
+import io.cairn.app.port.UserException;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.ScriptOutcome;
 import io.cairn.operate.ClusterConnection;
@@ -11,8 +12,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -38,7 +43,12 @@ public record RecordStore(ClusterConnection connection, Reporter reporter) {
     Map<NodeName, Optional<Revision>> byNode = new LinkedHashMap<>();
     String script = limited(readScript(Shell.quote(cluster())), READ);
     for (Map.Entry<NodeName, String> reply :
-        run(connection.connected(), script, READ, "its last revision cannot be read").entrySet()) {
+        run(
+                connection.connected(),
+                script,
+                READ,
+                node -> "the last revision on " + node + " cannot be read")
+            .entrySet()) {
       Matcher record = NUMBERED.matcher(reply.getValue());
       Optional<Revision> last = Optional.empty();
       if (record.find()) {
@@ -52,6 +62,25 @@ public record RecordStore(ClusterConnection connection, Reporter reporter) {
       byNode.put(reply.getKey(), last);
     }
     return new LastRevisions(highest, byNode);
+  }
+
+  /** The last revision of each cluster that the node belongs to, by the cluster's name. */
+  public SortedMap<String, Revision> clustersOn(NodeName node) {
+    String output =
+        run(List.of(node), limited(readScript("*"), READ), READ, _ -> "the node cannot be read")
+            .get(node);
+    if (output == null) {
+      throw new UserException("nothing was written. Try another node.");
+    }
+    SortedMap<String, Revision> byCluster = new TreeMap<>();
+    NUMBERED
+        .matcher(output)
+        .results()
+        .forEach(
+            record ->
+                Revision.parse(record.group(2))
+                    .ifPresent(last -> byCluster.put(last.cluster(), last)));
+    return byCluster;
   }
 
   private static String readScript(String clusters) {
@@ -69,7 +98,7 @@ public record RecordStore(ClusterConnection connection, Reporter reporter) {
         nodes.stream().filter(connection.connected()::contains).toList(),
         script,
         WRITE,
-        "revision " + number + " is not recorded");
+        node -> "revision " + number + " is not recorded on " + node);
   }
 
   /** printf is a builtin, so the line is in no argument list. */
@@ -93,7 +122,10 @@ public record RecordStore(ClusterConnection connection, Reporter reporter) {
 
   /** The output of each node on which the script succeeded. */
   private Map<NodeName, String> run(
-      Collection<NodeName> nodes, String script, Duration limit, String failure) {
+      Collection<NodeName> nodes,
+      String script,
+      Duration limit,
+      Function<NodeName, String> failure) {
     Map<NodeName, String> outputs = new LinkedHashMap<>();
     connection
         .askAll(nodes, script, limit.plus(GRACE))
@@ -104,17 +136,16 @@ public record RecordStore(ClusterConnection connection, Reporter reporter) {
                     outputs.put(node, reply.out());
                 case ScriptOutcome.Ended(var reply) ->
                     warn(
-                        node,
-                        failure,
+                        failure.apply(node),
                         reply.err().isBlank() ? "exit " + reply.exit() : reply.err());
-                case ScriptOutcome.Lost(var why, _) -> warn(node, failure, why);
+                case ScriptOutcome.Lost(var why, _) -> warn(failure.apply(node), why);
               }
             });
     return outputs;
   }
 
-  private void warn(NodeName node, String failure, String why) {
-    reporter.warn(node + ": " + failure + ": " + Printable.text(why).strip());
+  private void warn(String failure, String why) {
+    reporter.warn(failure + ": " + Printable.text(why).strip());
   }
 
   private String cluster() {
