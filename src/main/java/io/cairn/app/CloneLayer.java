@@ -40,6 +40,7 @@ public final class CloneLayer {
     Result result =
         new ManageSnapshots(invocation, false)
             .change(
+                "clone",
                 layer,
                 new Approval.NotNeeded(),
                 (all, of) ->

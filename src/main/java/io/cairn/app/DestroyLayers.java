@@ -28,7 +28,8 @@ public record DestroyLayers(Invocation invocation, boolean isDryRun) {
    * @param consent the layers that the operator has named with {@code --destroy}
    */
   public Result layers(List<String> layers, List<String> consent) {
-    try (Session session = invocation.open("cairn destroy", isDryRun)) {
+    try (Session session =
+        invocation.open(("cairn destroy " + String.join(" ", layers)).strip(), isDryRun)) {
       Set<LayerName> wanted =
           layers.isEmpty() ? session.cluster().layers().sequencedKeySet() : names(session, layers);
       // a dry run needs no consent

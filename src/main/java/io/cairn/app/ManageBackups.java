@@ -47,6 +47,8 @@ public record ManageBackups(Invocation invocation, Optional<String> layer) {
 
   private Result forLayers(String verb, BiFunction<List<Layer>, Context, Plan> work) {
     try (Session session = invocation.changing("cairn backup " + verb)) {
+      // it changes nothing that the history is about, and a scheduler may call it every hour
+      session.history().omit();
       BackupRepository repository = BackupRepository.of(session);
       List<Layer> layers =
           layer

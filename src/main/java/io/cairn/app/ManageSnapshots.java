@@ -28,6 +28,7 @@ public record ManageSnapshots(Invocation invocation, boolean isDryRun) {
             .<SnapshotCowSize>map(text -> new SnapshotCowSize.Growing(ResizeLayer.parse(text, "")))
             .orElseGet(SnapshotCowSize.Whole::new);
     return change(
+        "snapshot",
         layer,
         new Approval.NotNeeded(),
         (all, of) -> warned(all.cluster(), of, all.create(of, snapshotName(name), size)));
@@ -44,6 +45,7 @@ public record ManageSnapshots(Invocation invocation, boolean isDryRun) {
   /** Restores a snapshot. If that loses the current data, {@code destroy} must name the layer. */
   public Result restore(String layer, String name, List<String> destroy) {
     return change(
+        "snapshot restore",
         layer,
         new Approval.Named(layer, invocation.yes(), destroy),
         (all, of) -> {
@@ -54,6 +56,7 @@ public record ManageSnapshots(Invocation invocation, boolean isDryRun) {
 
   public Result delete(String layer, String name) {
     return change(
+        "snapshot delete",
         layer,
         new Approval.Asked(invocation.yes()),
         (all, of) -> all.delete(of, snapshotName(name)));
@@ -82,8 +85,11 @@ public record ManageSnapshots(Invocation invocation, boolean isDryRun) {
 
   /** Plans the request for that layer, and runs the plan once it is approved. */
   Result change(
-      String name, Approval approval, BiFunction<Snapshots, Layer, Snapshots.Answer> request) {
-    try (Session session = invocation.open("cairn snapshot " + name, isDryRun)) {
+      String verb,
+      String name,
+      Approval approval,
+      BiFunction<Snapshots, Layer, Snapshots.Answer> request) {
+    try (Session session = invocation.open("cairn " + verb + " " + name, isDryRun)) {
       Layer layer = session.layer(name);
       return switch (request.apply(new Snapshots(session.survey()), layer)) {
         case Refusal(var why, var correction) -> throw UserException.refused(why, correction);

@@ -36,6 +36,7 @@ public record ShutDownCluster(Invocation invocation, boolean isDryRun) {
         return Result.ofPending(plan);
       }
       session.require(new Approval.Asked(invocation.yes()), plan);
+      session.history().beginOnly();
       // not in maintenance mode, in which Pacemaker would leave its resources running
       if (!session.isComplete(session.connection().runAsItIs(plan))) {
         session

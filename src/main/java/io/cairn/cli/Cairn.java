@@ -18,6 +18,7 @@ import io.cairn.cli.command.ExportPasswordCommand;
 import io.cairn.cli.command.FailoverCommand;
 import io.cairn.cli.command.GrowCommand;
 import io.cairn.cli.command.HelpCommand;
+import io.cairn.cli.command.HistoryCommand;
 import io.cairn.cli.command.ImportCommand;
 import io.cairn.cli.command.InitCommand;
 import io.cairn.cli.command.LabCommand;
@@ -100,6 +101,7 @@ public final class Cairn implements Callable<Integer>, RootCommand {
           StatusCommand.class,
           ServeCommand.class,
           EventsCommand.class,
+          HistoryCommand.class,
           LogsCommand.class,
           NotifyCommand.class,
           SurveyCommand.class,

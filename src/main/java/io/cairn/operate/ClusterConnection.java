@@ -24,6 +24,7 @@ import io.cairn.survey.Deadlines;
 import io.cairn.survey.Surveyor;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -50,6 +51,7 @@ public final class ClusterConnection {
   private Optional<Context> latest = Optional.empty();
   private boolean mayDowngrade;
   private final Set<Drbd> held = new HashSet<>();
+  private final List<Runner.Report> runs = new ArrayList<>();
 
   /** A connection over hosts that it does not close. */
   public ClusterConnection(
@@ -249,10 +251,18 @@ public final class ClusterConnection {
   private Runner.Report runNow(Plan plan, Map<NodeName, Host> on, BooleanSupplier stopped) {
     watcher.begins(plan);
     try {
-      return new Runner(on, watcher::saw, watcher.journal(), stopped, System::nanoTime).run(plan);
+      Runner.Report report =
+          new Runner(on, watcher::saw, watcher.journal(), stopped, System::nanoTime).run(plan);
+      runs.add(report);
+      return report;
     } finally {
       watcher.ends();
     }
+  }
+
+  /** The results of all plans so far. */
+  public List<Runner.Report> runs() {
+    return List.copyOf(runs);
   }
 
   /** Runs a read-only script on one node; empty if the node did not answer. */

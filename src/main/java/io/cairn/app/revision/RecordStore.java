@@ -2,6 +2,7 @@ package io.cairn.app.revision;
 
 import io.cairn.app.port.Reporter;
 import io.cairn.app.port.UserException;
+import io.cairn.contract.HistoryEntry;
 import io.cairn.graph.name.NodeName;
 import io.cairn.host.ScriptOutcome;
 import io.cairn.operate.ClusterConnection;
@@ -29,6 +30,7 @@ public record RecordStore(ClusterConnection connection, Reporter reporter) {
   public static final String ROOT = "/var/lib/cairn/revisions";
 
   private static final int KEPT_REVISIONS = 50;
+  private static final int KEPT_ENTRIES = 2000;
   private static final Duration READ = Duration.ofSeconds(10);
   private static final Duration WRITE = Duration.ofSeconds(30);
 
@@ -99,6 +101,26 @@ public record RecordStore(ClusterConnection connection, Reporter reporter) {
         script,
         WRITE,
         node -> "revision " + number + " is not recorded on " + node);
+  }
+
+  /** Adds the entry to the history of each connected node. */
+  public void add(HistoryEntry entry) {
+    String script = writeScript("history", KEPT_ENTRIES - 1, entry.json().toString(), 0);
+    run(
+        connection.connected(),
+        script,
+        WRITE,
+        node -> "this command is not in the history on " + node);
+  }
+
+  /** The lines of the history of each node that answers. */
+  public Map<NodeName, String> histories() {
+    String file = Shell.quote(ROOT + "/" + cluster() + "/history");
+    return run(
+        connection.cluster().nodes().keySet(),
+        limited("[ ! -e %1$s ] || cat %1$s".formatted(file), READ),
+        READ,
+        node -> "the history on " + node + " cannot be read");
   }
 
   /** printf is a builtin, so the line is in no argument list. */

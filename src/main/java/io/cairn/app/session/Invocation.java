@@ -101,10 +101,14 @@ public record Invocation(
   }
 
   public Session changing(ClusterFile file, String command) {
-    return open(
-        file,
-        new NodeLock.Changing(command + " by " + user()),
-        frontend.progress().open(source.journal(), false));
+    String author = user();
+    Session session =
+        open(
+            file,
+            new NodeLock.Changing(command + " by " + author),
+            frontend.progress().open(source.journal(), false));
+    session.history().open(command, author);
+    return session;
   }
 
   /** A session that changes the nodes, or only reads for a dry run. */

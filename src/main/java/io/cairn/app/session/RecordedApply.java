@@ -55,6 +55,9 @@ public final class RecordedApply {
   public void complete() {
     Revision revision = begun.orElseGet(this::revision).completed();
     write(revision);
+    if (begun.isPresent() || revision.number() > last.highest()) {
+      session.history().applied(revision.number());
+    }
   }
 
   private void write(Revision revision) {
@@ -94,8 +97,12 @@ public final class RecordedApply {
       if (!approver.approves(planned)) {
         return false;
       }
-      begun = Optional.of(revision());
-      begun.filter(revision -> !revision.isComplete()).ifPresent(RecordedApply.this::write);
+      Revision revision = revision();
+      begun = Optional.of(revision);
+      if (!revision.isComplete()) {
+        write(revision);
+      }
+      session.history().beginApply(revision.number());
       return true;
     }
 

@@ -31,6 +31,7 @@ public final class Session implements AutoCloseable {
   private final List<Host> hosts;
   private final ClusterConnection connection;
   private final ProgressListener progress;
+  private final CommandRecord command;
 
   Session(Invocation invocation, Cluster cluster, NodeLock lock, ProgressListener progress) {
     this.invocation = invocation;
@@ -39,6 +40,7 @@ public final class Session implements AutoCloseable {
     this.connection =
         new ClusterConnection(cluster, invocation.context().engines(), hosts, progress);
     this.progress = progress;
+    this.command = new CommandRecord(new RecordStore(connection, invocation.reporter()));
   }
 
   Invocation invocation() {
@@ -56,6 +58,11 @@ public final class Session implements AutoCloseable {
   /** The nodes' records of revisions and commands. */
   public RecordStore records() {
     return new RecordStore(connection, reporter());
+  }
+
+  /** This command's entry in the history. */
+  public CommandRecord history() {
+    return command;
   }
 
   public Layer layer(String name) {
@@ -191,7 +198,11 @@ public final class Session implements AutoCloseable {
 
   @Override
   public void close() {
-    hosts.forEach(Host::close);
-    progress.close();
+    try {
+      command.close(connection.runs());
+    } finally {
+      hosts.forEach(Host::close);
+      progress.close();
+    }
   }
 }
