@@ -11,6 +11,7 @@ import io.cairn.app.session.InteractiveApprover;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.RecordedApply;
 import io.cairn.app.session.Session;
+import io.cairn.app.session.StaleCheck;
 import io.cairn.app.session.WebhookUrl;
 import io.cairn.contract.Context;
 import io.cairn.contract.NewerScripts;
@@ -27,15 +28,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** {@code cairn apply}: brings the cloud and the nodes to the declared state. */
-public record ApplyCluster(Invocation invocation, AcceptedLoss loss, boolean mayDowngrade) {
+/**
+ * {@code cairn apply}: brings the cloud and the nodes to the declared state.
+ *
+ * @param over the revision that may be replaced although this checkout has not seen it; 0 for none
+ */
+public record ApplyCluster(
+    Invocation invocation, AcceptedLoss loss, boolean mayDowngrade, int over) {
   public ApplyCluster(Invocation invocation) {
-    this(invocation, AcceptedLoss.NONE, false);
+    this(invocation, AcceptedLoss.NONE, false, 0);
   }
 
   /** Shows the plan for the selected part, and runs it once it is approved. */
   public Result run(SelectedNames names) {
-    return apply(invocation.cloud(), names::in, InteractiveApprover::new);
+    return apply(invocation.cloud(), names::in, Optional.empty());
   }
 
   /** Runs exactly the saved plan, or nothing. */
@@ -47,13 +53,13 @@ public record ApplyCluster(Invocation invocation, AcceptedLoss loss, boolean may
           "a saved plan changes nothing in the cloud, and there is something to do: 'cairn plan'"
               + " shows it. Nothing was changed.");
     }
-    return apply(cloud, _ -> plan.selection(), session -> new Agreed(plan, session));
+    return apply(cloud, _ -> plan.selection(), Optional.of(plan));
   }
 
   private Result apply(
       Optional<CloudInstances> cloud,
       Function<Cluster, Selection> part,
-      Function<Session, Apply.Approver> approver) {
+      Optional<SavedPlan> saved) {
     cloud.ifPresent(instances -> instances.create(invocation.yes(), () -> {}));
     Selection selection;
     Result result;
@@ -65,8 +71,15 @@ public record ApplyCluster(Invocation invocation, AcceptedLoss loss, boolean may
       selection = part.apply(session.cluster());
       Context before = session.connection().survey().acceptingLoss(loss.in(session.cluster()));
       session.expect(() -> List.of(ApplyOutcomes.storePlan(text, before)));
-      FenceCredentials approval = new FenceCredentials(session, before, approver.apply(session));
-      RecordedApply apply = new RecordedApply(session, text, selection);
+      StaleCheck check = StaleCheck.of(session, text);
+      saved.flatMap(SavedPlan::revision).ifPresent(check::requirePinned);
+      RecordedApply apply =
+          RecordedApply.of(session, check, selection, over, invocation.yes() || saved.isPresent());
+      Apply.Approver approver =
+          saved
+              .<Apply.Approver>map(plan -> new Agreed(plan, session))
+              .orElseGet(() -> new InteractiveApprover(session));
+      FenceCredentials approval = new FenceCredentials(session, before, approver);
       result = apply.finish(apply.run(before, approval), before);
       if (result == Result.DONE && mayDowngrade && selection.isAll()) {
         Plan last = Plan.of(new NewerScripts(before).recordDowngrade());

@@ -18,7 +18,6 @@ import io.cairn.graph.node.InstanceSpec;
 import io.cairn.graph.node.Node;
 import io.cairn.graph.node.ProvisionedNode;
 import io.cairn.graph.unit.Size;
-import io.cairn.plan.Selection;
 import io.cairn.view.plan.PlanJson;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -104,6 +103,7 @@ record CloudVolumeGrowth(Invocation invocation, ClusterFile file, List<Disk> dis
           "The file has %s for %s, and a cloud volume cannot shrink. Nothing was changed."
               .formatted(now, names(disks)));
     }
+    String before = invocation.source().text();
     String after = edited(wanted);
     invocation.source().override(after);
     CloudInstances instances = invocation.cloud().orElseThrow();
@@ -113,7 +113,7 @@ record CloudVolumeGrowth(Invocation invocation, ClusterFile file, List<Disk> dis
     instances.create(invocation.yes(), () -> invocation.source().replace("grow", after));
     try (Session session = invocation.changing(command)) {
       Context context = session.survey();
-      RecordedApply apply = new RecordedApply(session, after, Selection.ALL);
+      RecordedApply apply = RecordedApply.ofEdit(session, before, after);
       return apply.finish(apply.run(context, new InteractiveApprover(session)), context);
     }
   }

@@ -11,7 +11,6 @@ import io.cairn.cluster.ClusterFile;
 import io.cairn.contract.Context;
 import io.cairn.operate.Apply;
 import io.cairn.plan.Planner;
-import io.cairn.plan.Selection;
 import io.cairn.view.plan.PlanJson;
 import java.util.function.Predicate;
 
@@ -56,7 +55,7 @@ record FileChange(
       Context context = session.survey();
       Apply.Approver approver =
           new InteractiveApprover(session).after(planned -> isApproved(planned, session, text));
-      RecordedApply apply = new RecordedApply(session, text, Selection.ALL);
+      RecordedApply apply = RecordedApply.ofEdit(session, invocation.source().text(), text);
       Apply.Outcome outcome = apply.run(context, approver);
       if (outcome instanceof Apply.Outcome.NothingToDo(var planned)) {
         requirePossible(planned);

@@ -5,6 +5,7 @@ import io.cairn.app.file.SelectedNames;
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
+import io.cairn.app.session.StaleCheck;
 import io.cairn.contract.Context;
 import io.cairn.contract.fact.Observed;
 import io.cairn.graph.Cluster;
@@ -14,6 +15,8 @@ import io.cairn.view.plan.SavedPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** {@code cairn plan} and {@code cairn runbook}: the steps that an apply would run. */
 public record PlanCluster(Invocation invocation, SelectedNames names) {
@@ -21,8 +24,10 @@ public record PlanCluster(Invocation invocation, SelectedNames names) {
    * A plan with the survey that it was made from.
    *
    * @param planned refused if a finding is an error
+   * @param revision the nodes' last revision, if the plan is to be saved
    */
-  public record Planned(Cluster cluster, Observed observed, Planner.Result planned) {
+  public record Planned(
+      Cluster cluster, Observed observed, Planner.Result planned, Optional<String> revision) {
     /** Ends the command if there is no plan. */
     public void requirePlan() {
       if (planned.isRefused()) {
@@ -32,10 +37,28 @@ public record PlanCluster(Invocation invocation, SelectedNames names) {
   }
 
   public Planned plan() {
+    return plan(_ -> Optional.empty());
+  }
+
+  /** A plan for {@link #save}; its reviewer is told if the checkout is stale. */
+  public Planned pinned() {
+    return plan(
+        session -> {
+          StaleCheck check = StaleCheck.of(session, invocation.source().text());
+          check.show();
+          return Optional.of(check.last().id());
+        });
+  }
+
+  private Planned plan(Function<Session, Optional<String>> revision) {
     try (Session session = invocation.reading()) {
       Selection selection = names.in(session.cluster());
       Context context = session.connection().survey();
-      return new Planned(session.cluster(), context.observed(), Planner.plan(context, selection));
+      return new Planned(
+          session.cluster(),
+          context.observed(),
+          Planner.plan(context, selection),
+          revision.apply(session));
     }
   }
 
@@ -46,7 +69,11 @@ public record PlanCluster(Invocation invocation, SelectedNames names) {
       Files.writeString(
           path,
           SavedPlan.text(
-              plan.planned(), plan.cluster(), source.path().toString(), source.digest()));
+              plan.planned(),
+              plan.cluster(),
+              source.path().toString(),
+              source.digest(),
+              plan.revision().orElseThrow()));
     } catch (IOException e) {
       throw new UserException("the plan cannot be saved as " + path + ": " + e.getMessage(), e);
     }

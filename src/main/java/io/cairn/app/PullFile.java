@@ -2,6 +2,7 @@ package io.cairn.app;
 
 import io.cairn.app.port.Reporter;
 import io.cairn.app.port.UserException;
+import io.cairn.app.revision.Checkout;
 import io.cairn.app.revision.PulledFiles;
 import io.cairn.app.revision.Revision;
 import io.cairn.app.session.Invocation;
@@ -23,6 +24,7 @@ public record PullFile(Invocation invocation, String host, Optional<String> name
     Revision revision = fetch();
     PulledFiles files = PulledFiles.of(revision.inputs(), invocation.source().path());
     files.write();
+    new Checkout(invocation.source()).markSeen(revision.inputs());
     Reporter reporter = invocation.reporter();
     reporter.say("Pulled %s from %s:".formatted(revision.title(), host));
     files.texts().keySet().forEach(path -> reporter.say("  " + path));

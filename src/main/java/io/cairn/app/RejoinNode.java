@@ -4,6 +4,7 @@ import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
+import io.cairn.app.session.StaleCheck;
 import io.cairn.contract.Context;
 import io.cairn.engine.drbd.plan.SplitBrain;
 import io.cairn.engine.pacemaker.PacemakerOperations;
@@ -28,6 +29,7 @@ public record RejoinNode(Invocation invocation, String node, MoveChoices choices
                 + context.observed().unreachable()
                 + ". Nothing was changed.");
       }
+      StaleCheck.warnOnly(session);
       refuseSplitBrain(context);
       if (!session.run(Recovery.rejoin(context, returned))) {
         return Result.FAILED;

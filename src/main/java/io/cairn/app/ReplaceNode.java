@@ -15,7 +15,6 @@ import io.cairn.operate.Apply;
 import io.cairn.operate.NodeReplacement;
 import io.cairn.operate.Refusal;
 import io.cairn.plan.Plan;
-import io.cairn.plan.Selection;
 import java.util.stream.Collectors;
 
 /** {@code cairn replace}: rebuilds a node on a new server, or drops a lost cache device. */
@@ -40,8 +39,8 @@ public record ReplaceNode(Invocation invocation, String node, boolean isDryRun) 
           }
           Apply.Approver approver =
               new InteractiveApprover(session).after(_ -> isApproved(rebuild, recreate));
-          RecordedApply apply =
-              new RecordedApply(session, invocation.source().text(), Selection.ALL);
+          String text = invocation.source().text();
+          RecordedApply apply = RecordedApply.ofEdit(session, text, text);
           Result result = apply.finish(apply.run(context, approver), context);
           session.showStatus();
           yield result;

@@ -6,6 +6,7 @@ import io.cairn.app.session.FenceCredentials;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.RecordedApply;
 import io.cairn.app.session.Session;
+import io.cairn.app.session.StaleCheck;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.contract.Context;
 import io.cairn.contract.fact.Distribution;
@@ -84,7 +85,11 @@ public record StartLab(Invocation invocation) {
   private Result apply() {
     try (Session session = invocation.changing("cairn lab up")) {
       Context before = session.survey();
-      RecordedApply apply = new RecordedApply(session, invocation.source().text(), Selection.ALL);
+      StaleCheck check = StaleCheck.of(session, invocation.source().text());
+      // lab VMs are for trying files out
+      RecordedApply apply =
+          RecordedApply.of(
+              session, check, Selection.ALL, check.last().highest(), /* isApproved= */ true);
       Apply.Outcome outcome = apply.run(before, new FenceCredentials(session, before, _ -> true));
       Result result = apply.finish(outcome, before);
       if (result == Result.DONE) {

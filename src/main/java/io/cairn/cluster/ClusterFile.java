@@ -41,6 +41,11 @@ public record ClusterFile(
     warnings = List.copyOf(warnings);
   }
 
+  /** Whether the file has {@code stale: refuse}. */
+  public boolean refusesStale() {
+    return values.file().word("stale").filter(word -> word.text().equals("refuse")).isPresent();
+  }
+
   /**
    * Reads the text of a cluster file.
    *

@@ -8,12 +8,14 @@ import io.cairn.contract.step.Action;
 import io.cairn.shell.Reply;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The journal as a file of JSON lines beside the cluster file, only ever appended to. */
 public final class FileJournal implements Journal {
@@ -53,6 +55,30 @@ public final class FileJournal implements Journal {
     entry.put("milliseconds", took.toMillis()).put("result", failure.isEmpty() ? "done" : "failed");
     failure.ifPresent(why -> entry.put("err", why));
     append(entry);
+  }
+
+  /**
+   * Records that this checkout has applied or pulled a revision.
+   *
+   * @param head git's HEAD; empty without git
+   */
+  public synchronized void saw(String digest, String head) {
+    append(entry("local", "revision").put("event", "seen").put("revision", seen(digest, head)));
+  }
+
+  /** Whether {@link #saw} has recorded that; false if the journal cannot be read. */
+  public boolean hasSeen(String digest, String head) {
+    String field = "\"revision\":\"" + seen(digest, head) + "\"";
+    // this charset has a character for every byte of a torn line
+    try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+      return lines.anyMatch(line -> line.contains(field));
+    } catch (IOException | UncheckedIOException _) {
+      return false;
+    }
+  }
+
+  private static String seen(String digest, String head) {
+    return head.isEmpty() ? digest : digest + "@" + head;
   }
 
   private ObjectNode entry(String where, String step) {

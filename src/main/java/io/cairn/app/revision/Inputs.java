@@ -2,11 +2,14 @@ package io.cairn.app.revision;
 
 import io.cairn.cluster.edit.FromEdit;
 import io.cairn.cluster.yaml.FileText;
+import io.cairn.contract.files.LineDiff;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.ComposeApp;
 import io.cairn.graph.Layer;
 import io.cairn.graph.ServiceFile;
 import io.cairn.graph.Sha256;
+import io.cairn.shell.Printable;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
@@ -14,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -86,6 +90,37 @@ public record Inputs(String text, SortedMap<String, Input> files) {
   /** The digest of a text, whatever its line ends: git may convert them. */
   public static String digest(String text) {
     return Sha256.hex(text.lines().collect(Collectors.joining("\n")));
+  }
+
+  /** Whether a checkout with that cluster file, and files with those digests, has these inputs. */
+  boolean areIn(String clusterFile, Function<String, Optional<String>> digestOf) {
+    return digest(text).equals(digest(clusterFile))
+        && files.entrySet().stream()
+            .allMatch(
+                file ->
+                    digestOf.apply(file.getKey()).equals(Optional.of(file.getValue().digest())));
+  }
+
+  Optional<String> digestOf(String path) {
+    return Optional.ofNullable(files.get(path)).map(Input::digest);
+  }
+
+  /**
+   * The changed lines from these inputs to the others. A file that either lacks may be a secret.
+   */
+  public List<String> changesTo(Inputs others) {
+    List<String> lines = new ArrayList<>(LineDiff.of(text, others.text));
+    files.forEach(
+        (path, old) -> {
+          Input now = others.files.getOrDefault(path, old);
+          if (!now.digest().equals(old.digest())) {
+            lines.add(path + " differs");
+            if (old.text().isPresent() && now.text().isPresent()) {
+              lines.addAll(LineDiff.of(old.text().get(), now.text().get()));
+            }
+          }
+        });
+    return lines.stream().map(Printable::line).toList();
   }
 
   /** The digest of all inputs. */

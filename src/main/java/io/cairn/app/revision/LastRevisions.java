@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The last revision of each node that could be read.
@@ -46,6 +47,14 @@ public record LastRevisions(int highest, Map<NodeName, Optional<Revision>> byNod
         .filter(last -> newest.size() == 1 && last.isComplete() && last.selection().isEmpty())
         .filter(last -> last.inputs().digest().equals(inputs.digest()))
         .findFirst();
+  }
+
+  /** What a saved plan pins: it changes with each revision. */
+  public String id() {
+    return newest().stream()
+        .map(last -> ":" + last.inputs().digest())
+        .sorted()
+        .collect(Collectors.joining("", String.valueOf(highest), ""));
   }
 
   /** The nodes that lack that revision. */

@@ -30,6 +30,7 @@ public record Revision(
     String parent,
     String cluster,
     Inputs inputs,
+    boolean refusesStale,
     String author,
     Instant time,
     int generation,
@@ -40,7 +41,8 @@ public record Revision(
   }
 
   public Revision completed() {
-    return new Revision(number, parent, cluster, inputs, author, time, generation, selection, true);
+    return new Revision(
+        number, parent, cluster, inputs, refusesStale, author, time, generation, selection, true);
   }
 
   /** As in {@code revision 4 (ann on desk, 2026-01-05 02:55:00 UTC)}. */
@@ -66,6 +68,7 @@ public record Revision(
             .put("time", time.toString())
             .put("generation", generation)
             .put("state", isComplete ? "complete" : "begun")
+            .put("stale", refusesStale ? "refuse" : "ask")
             .put("text", inputs.text());
     json.set("selection", Json.texts(selection));
     ObjectNode files = json.putObject("files");
@@ -99,6 +102,7 @@ public record Revision(
               json.path("parent").asText(),
               json.path("cluster").asText(),
               new Inputs(json.path("text").asText(), files),
+              json.path("stale").asText().equals("refuse"),
               json.path("author").asText(),
               Instant.parse(json.path("time").asText()),
               json.path("generation").asInt(),

@@ -126,10 +126,9 @@ public record Invocation(
   }
 
   private Session open(ClusterFile file, NodeLock lock, ProgressListener progress) {
-    Cluster cluster = cluster(file);
     context.keyring().pauseForPrompts(progress);
     try {
-      return new Session(this, cluster, lock, progress);
+      return new Session(this, file, lock, progress);
     } catch (RuntimeException e) {
       progress.close();
       throw e;

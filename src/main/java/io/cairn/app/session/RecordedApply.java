@@ -1,6 +1,7 @@
 package io.cairn.app.session;
 
 import io.cairn.app.port.Result;
+import io.cairn.app.revision.Checkout;
 import io.cairn.app.revision.Inputs;
 import io.cairn.app.revision.LastRevisions;
 import io.cairn.app.revision.Revision;
@@ -22,14 +23,34 @@ public final class RecordedApply {
   private final LastRevisions last;
   private final Inputs inputs;
   private final Selection selection;
+  private final boolean isAccepted;
   private Optional<Revision> begun = Optional.empty();
 
-  /** Reads the nodes' last revisions; the session must have surveyed them. */
-  public RecordedApply(Session session, String text, Selection selection) {
+  private RecordedApply(
+      Session session, LastRevisions last, String text, Selection selection, boolean isAccepted) {
     this.session = session;
-    this.last = session.records().last();
+    this.last = last;
     this.inputs = last.inputs(text, session.cluster());
     this.selection = selection;
+    this.isAccepted = isAccepted;
+  }
+
+  /**
+   * An apply of the whole cluster, once the operator has accepted a stale checkout.
+   *
+   * @param before the file's text before the command edited it
+   */
+  public static RecordedApply ofEdit(Session session, String before, String text) {
+    StaleCheck check = StaleCheck.of(session, before);
+    return new RecordedApply(
+        session, check.last(), text, Selection.ALL, check.require(0, session.invocation().yes()));
+  }
+
+  /** An apply of the checkout as it is; see {@link StaleCheck#require}. */
+  public static RecordedApply of(
+      Session session, StaleCheck check, Selection selection, int over, boolean isApproved) {
+    return new RecordedApply(
+        session, check.last(), check.local().text(), selection, check.require(over, isApproved));
   }
 
   /** Like {@link Apply#run}. */
@@ -51,8 +72,11 @@ public final class RecordedApply {
     return result;
   }
 
-  /** Records that the nodes match the text. */
+  /** Records that the nodes match the text, unless nobody has agreed to a stale one. */
   public void complete() {
+    if (begun.isEmpty() && !isAccepted) {
+      return;
+    }
     Revision revision = begun.orElseGet(this::revision).completed();
     write(revision);
     if (begun.isPresent() || revision.number() > last.highest()) {
@@ -62,6 +86,9 @@ public final class RecordedApply {
 
   private void write(Revision revision) {
     session.records().write(revision, last.without(revision));
+    if (!last.byNode().isEmpty()) {
+      new Checkout(session.invocation().source()).markSeen(inputs);
+    }
   }
 
   private Revision revision() {
@@ -74,6 +101,7 @@ public final class RecordedApply {
         last.newest().stream().findFirst().map(parent -> parent.inputs().digest()).orElse(""),
         session.cluster().name().toString(),
         inputs,
+        session.file().refusesStale(),
         Invocation.user(),
         Instant.now().truncatedTo(ChronoUnit.SECONDS),
         ScriptGeneration.CURRENT,

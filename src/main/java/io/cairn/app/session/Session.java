@@ -7,6 +7,7 @@ import io.cairn.app.port.Reporter;
 import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
 import io.cairn.app.revision.RecordStore;
+import io.cairn.cluster.ClusterFile;
 import io.cairn.contract.Context;
 import io.cairn.contract.UnansweredProbes;
 import io.cairn.diagnostic.Finding;
@@ -27,14 +28,17 @@ import java.util.function.Supplier;
 /** Open connections to the nodes of a cluster, for the duration of one use case. */
 public final class Session implements AutoCloseable {
   private final Invocation invocation;
+  private final ClusterFile file;
   private final AppContext.Connector connector;
   private final List<Host> hosts;
   private final ClusterConnection connection;
   private final ProgressListener progress;
   private final CommandRecord command;
 
-  Session(Invocation invocation, Cluster cluster, NodeLock lock, ProgressListener progress) {
+  Session(Invocation invocation, ClusterFile file, NodeLock lock, ProgressListener progress) {
+    Cluster cluster = invocation.cluster(file);
     this.invocation = invocation;
+    this.file = file;
     this.connector = invocation.context().transport().in(invocation.place(), cluster);
     this.hosts = cluster.nodes().values().stream().map(node -> connector.to(node, lock)).toList();
     this.connection =
@@ -45,6 +49,10 @@ public final class Session implements AutoCloseable {
 
   Invocation invocation() {
     return invocation;
+  }
+
+  ClusterFile file() {
+    return file;
   }
 
   public Cluster cluster() {

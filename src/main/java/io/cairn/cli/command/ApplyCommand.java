@@ -56,10 +56,17 @@ public final class ApplyCommand implements Callable<Integer> {
       description = "replace node scripts that a later version of Cairn has installed")
   private boolean mayDowngrade;
 
+  @Option(
+      names = "--over",
+      paramLabel = "REVISION",
+      description =
+          "replace this revision, which is the nodes' last, although this checkout has not seen it")
+  private int over;
+
   @Override
   public Integer call() {
     ApplyCluster apply =
-        new ApplyCluster(cluster.invocation(), new AcceptedLoss(lossy), mayDowngrade);
+        new ApplyCluster(cluster.invocation(), new AcceptedLoss(lossy), mayDowngrade, over);
     if (saved == null) {
       return ExitCode.of(apply.run(part.names()));
     }

@@ -77,7 +77,7 @@ public final class PlanCommand implements Callable<Integer> {
       return ExitCode.CHANGES;
     }
     PlanCluster planner = new PlanCluster(invocation, part.names());
-    PlanCluster.Planned plan = planner.plan();
+    PlanCluster.Planned plan = output == null ? planner.plan() : planner.pinned();
     print(plan, tasks);
     Optional.ofNullable(output).ifPresent(path -> planner.save(plan, path));
     return tasks.isEmpty() && plan.planned().plan().isEmpty() ? ExitCode.OK : ExitCode.CHANGES;

@@ -267,6 +267,12 @@ public final class Grammar {
               FailoverGrammar.PRIORITY,
               FailoverGrammar.MEMORY,
               Key.optional(
+                  "stale",
+                  Shape.Choice.of("ask", "refuse"),
+                  "ask",
+                  "What happens to an apply from a checkout that has not seen the [last revision](teams.md#stale-checkouts). With `refuse`, `--yes` does not let it proceed.",
+                  "refuse"),
+              Key.optional(
                   "adopt",
                   new Shape.Flag(),
                   "false",

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The difference between two texts, as lines that begin with a space, a minus or a plus. */
-final class LineDiff {
+public final class LineDiff {
   private static final int CONTEXT = 2;
 
   /** The largest table, 16 MB. Beyond it the changed part is shown as removed and added. */
@@ -13,7 +13,7 @@ final class LineDiff {
   private LineDiff() {}
 
   /** The changed lines with their context; {@code ...} separates two changes. */
-  static List<String> of(String before, String after) {
+  public static List<String> of(String before, String after) {
     List<String> all = aligned(before.lines().toList(), after.lines().toList());
     List<String> shown = new ArrayList<>();
     int last = -1;

@@ -26,12 +26,17 @@ import java.util.Set;
  *
  * @param file the cluster file that it was made from, as it was named
  * @param digest SHA-256 of that file's text, in hexadecimal
+ * @param revision the nodes' last revision at that time; earlier versions saved none
  * @param selection the selected part
  * @param steps the plan's steps by id, without their reasons, whose wording may depend on the
  *     survey
  */
 public record SavedPlan(
-    String file, String digest, Selection selection, Map<String, JsonNode> steps) {
+    String file,
+    String digest,
+    Optional<String> revision,
+    Selection selection,
+    Map<String, JsonNode> steps) {
   private static final int FORMAT = 1;
 
   public SavedPlan {
@@ -39,8 +44,14 @@ public record SavedPlan(
   }
 
   /** The text to save. */
-  public static String text(Planner.Result planned, Cluster cluster, String file, String digest) {
-    ObjectNode json = Json.object().put("format", FORMAT).put("file", file).put("digest", digest);
+  public static String text(
+      Planner.Result planned, Cluster cluster, String file, String digest, String revision) {
+    ObjectNode json =
+        Json.object()
+            .put("format", FORMAT)
+            .put("file", file)
+            .put("digest", digest)
+            .put("revision", revision);
     json.set("chosen", PlanJson.selection(planned.selection()));
     json.set("plan", PlanJson.node(planned.plan(), cluster));
     return Json.text(json);
@@ -55,6 +66,7 @@ public record SavedPlan(
               new SavedPlan(
                   json.path("file").asText(),
                   json.path("digest").asText(),
+                  Optional.ofNullable(json.path("revision").textValue()),
                   selection(json.path("chosen")),
                   steps(json.path("plan"))))
           : Optional.empty();
