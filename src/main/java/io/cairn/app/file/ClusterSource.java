@@ -85,6 +85,15 @@ public final class ClusterSource {
     return ClusterFile.parse(file.toString(), content(), provisioned, new NeighborFiles(file));
   }
 
+  /** Like {@link #parsed}, without warnings about secrets that this computer lacks. */
+  public ParseResult parsedWithoutSecrets() {
+    return ClusterFile.parse(
+        file.toString(),
+        content(),
+        provisioned,
+        new NeighborFiles(file, /* expectsSecrets= */ false));
+  }
+
   /**
    * The file as it is now.
    *

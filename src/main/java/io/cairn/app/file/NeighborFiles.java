@@ -15,8 +15,12 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** The files that a cluster file names, relative to its own directory. */
-public record NeighborFiles(Path clusterFile) implements LocalFiles {
+public record NeighborFiles(Path clusterFile, boolean expectsSecrets) implements LocalFiles {
   private static final int MOST_NAMES = 5000;
+
+  public NeighborFiles(Path clusterFile) {
+    this(clusterFile, true);
+  }
 
   @Override
   public Result read(String name) {

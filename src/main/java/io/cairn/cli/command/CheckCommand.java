@@ -50,6 +50,11 @@ public final class CheckCommand implements Callable<Integer> {
   @Option(names = "--json", description = "the findings, as JSON")
   private boolean json;
 
+  @Option(
+      names = "--without-secrets",
+      description = "for CI: a missing secret file, .env or env_file is no warning")
+  private boolean withoutSecrets;
+
   @Override
   public Integer call() {
     if (named != null) {
@@ -57,7 +62,7 @@ public final class CheckCommand implements Callable<Integer> {
       option.file = named;
     }
     ClusterSource source = option.source();
-    return switch (source.parsed()) {
+    return switch (withoutSecrets ? source.parsedWithoutSecrets() : source.parsed()) {
       case ParseResult.Rejected(var problems) -> {
         if (json) {
           System.out.print(FindingJson.of(problems.stream().map(Problem::finding).toList()));

@@ -111,6 +111,14 @@ public final class ComposeReader {
   /** Without this, a checkout that lacks .env would deploy the application with empty passwords. */
   private void checkVariables(Variables variables, boolean hasEnv) {
     String unset = Problems.names(variables.unset());
+    if (!hasEnv && !unset.isEmpty() && !files.expectsSecrets()) {
+      throw new ReadFailure(
+          new Remark(
+              ProblemCode.DOUBTFUL_VALUE,
+              "there is no .env to set " + unset,
+              "The rest of the Compose file is not checked.",
+              "to check it, create a .env with dummy values"));
+    }
     if (!hasEnv && !unset.isEmpty()) {
       throw ReadFailure.unreadable(
           "there is no .env to set " + unset, "create .env beside the Compose file");

@@ -45,14 +45,18 @@ record FileReferences(
     Scalar name = entry.get("path").scalar();
     boolean isRequired = entry.word("required").isEmpty() || entry.isTrue("required");
     member(name, false)
-        .filter(path -> isRequired || files.exists(path))
+        .filter(path -> (isRequired && files.expectsSecrets()) || files.exists(path))
         .ifPresent(path -> envFiles.check(entry, files.addText(path, name.toString())));
   }
 
   private void declaredFile(String kind, Element entry) {
     Element declared = declared(kind + "s", entry.longForm("source").get("source").scalar());
     new Unsupported(root, remarks).external(declared, kind, "replace 'external' with 'file'");
-    declared.word("file").ifPresent(this::require);
+    boolean isRequired = !kind.equals("secret") || files.expectsSecrets();
+    declared
+        .word("file")
+        .filter(name -> isRequired || inProject(name).map(files::exists).orElse(true))
+        .ifPresent(this::require);
   }
 
   private void volume(VolumeSyntax mount) {

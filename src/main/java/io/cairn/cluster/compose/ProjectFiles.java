@@ -43,6 +43,10 @@ final class ProjectFiles {
     return !(local.entry(directory, path) instanceof LocalFiles.Missing);
   }
 
+  boolean expectsSecrets() {
+    return local.expectsSecrets();
+  }
+
   List<String> namesIn(String path) {
     return local.entry(directory, path) instanceof LocalFiles.Directory(var names)
         ? names

@@ -47,6 +47,7 @@ public record FromResolver(LocalFiles local, Problems problems) {
 
   private Optional<Value.Word> read(Value.Word from, boolean isSecret) {
     return switch (local.read(from.text())) {
+      case LocalFiles.Unreadable _ when isSecret && !local.expectsSecrets() -> Optional.empty();
       case LocalFiles.Unreadable(var why) -> {
         // not an error: a failover must work from a workstation that lacks the file
         problems.add(

@@ -26,6 +26,11 @@ public interface LocalFiles {
     return read(directory + path) instanceof Bytes ? new RegularFile(false) : new Missing();
   }
 
+  /** Whether a missing secret is worth a warning; not in CI, which has none. */
+  default boolean expectsSecrets() {
+    return true;
+  }
+
   /** The kind of a directory entry. */
   sealed interface Entry {}
 
