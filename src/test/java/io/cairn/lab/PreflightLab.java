@@ -23,7 +23,7 @@ final class PreflightLab {
   static final List<String> NODES = List.of("left", "right");
 
   // whatever a step of Cairn could leave: the disks' ends and signatures, what lies on them, files,
-  // packages, addresses, DRBD
+  // packages, addresses, DRBD. A failed apply is recorded as a revision, so these do not count
   private static final String STATE =
       """
       for disk in store halves local; do
@@ -34,8 +34,8 @@ final class PreflightLab {
         wipefs --no-act --noheadings $path
       done
       lsblk --noheadings --raw --output NAME,TYPE,SIZE,MOUNTPOINTS | sort
-      find /etc /srv /mnt /usr/local /var/lib/cairn -printf '%p %y %m %l\\n' 2> /dev/null | sort
-      find /etc /srv /mnt /usr/local /var/lib/cairn -type f -exec sha256sum {} + 2> /dev/null | sort
+      find /etc /srv /mnt /usr/local /var/lib/cairn/* -path /var/lib/cairn/revisions -prune -o -printf '%p %y %m %l\\n' 2> /dev/null | sort
+      find /etc /srv /mnt /usr/local /var/lib/cairn/* -path /var/lib/cairn/revisions -prune -o -type f -exec sha256sum {} + 2> /dev/null | sort
       dpkg-query --show; ip -brief address; uname -n
       cat /proc/drbd 2> /dev/null || true
       """;

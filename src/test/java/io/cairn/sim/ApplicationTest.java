@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cairn.app.ApplyCluster;
 import io.cairn.app.ChangeMode;
+import io.cairn.app.ClusterHistory;
 import io.cairn.app.FailOver;
 import io.cairn.app.InspectCluster;
 import io.cairn.app.ResizeLayer;
@@ -71,6 +72,12 @@ final class ApplicationTest {
       assertThat(call(scenario, grow)).isEqualTo(Result.DONE);
       assertThat(file).hasContent(FILE.replace("size: 60M", "size: 100M"));
 
+      Files.writeString(file, FILE + "# from another checkout\n");
+      Files.delete(file.resolveSibling("cluster.yaml.journal"));
+      operator.willAnswer("no");
+      assertThatThrownBy(() -> call(scenario, grow)).hasMessageContaining("not approved");
+      assertThat(operator.lines().getLast()).contains("has not seen revision 2", "size: 100M");
+
       Function<Invocation, Result> failover =
           use -> new FailOver(use, "data", "n2", List.of(), List.of()).run();
       assertThatThrownBy(() -> call(scenario, failover)).isInstanceOf(UserException.class);
@@ -79,6 +86,13 @@ final class ApplicationTest {
       assertThat(call(scenario, failover)).isEqualTo(Result.DONE);
       assertThat(scenario.primary("r0")).contains("n2");
       assertThat(operator.lines()).contains("When n1 is repaired: cairn rejoin n1");
+      assertThat(operator.lines()).anyMatch(line -> line.contains("Continuing with this file"));
+      assertThat(call(scenario, ClusterHistory::read).entries())
+          .extracting(entry -> entry.command() + ": " + entry.state().word())
+          .containsExactly(
+              "cairn apply: complete",
+              "cairn grow data 100M: complete",
+              "cairn failover data n2: complete");
     }
   }
 
