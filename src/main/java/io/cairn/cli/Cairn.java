@@ -32,6 +32,7 @@ import io.cairn.cli.command.PauseCommand;
 import io.cairn.cli.command.PlanCommand;
 import io.cairn.cli.command.ProtectCommand;
 import io.cairn.cli.command.PullCommand;
+import io.cairn.cli.command.RehearseCommand;
 import io.cairn.cli.command.RejoinCommand;
 import io.cairn.cli.command.ReleaseCommand;
 import io.cairn.cli.command.RenameCommand;
@@ -114,6 +115,7 @@ public final class Cairn implements Callable<Integer>, RootCommand {
           MaintainCommand.class,
           UpgradeCommand.class,
           ShutdownCommand.class,
+          RehearseCommand.class,
           DrillCommand.class,
           BmcPasswordCommand.class,
           ExportPasswordCommand.class,

@@ -9,7 +9,8 @@ import java.util.List;
  * NotifyMarker}. A layer's script is its first file to be written, and its last to be removed.
  */
 public enum LayerScripts {
-  TIMER("timer");
+  TIMER("timer"),
+  REHEARSAL("rehearsal");
 
   private final String word;
 

@@ -27,6 +27,10 @@ public interface Measured {
     /** The start of the last complete backup in seconds since the epoch; 0 if there is none. */
     LAST_BACKUP,
     /** The time of the last successful restore test, in the same way. */
-    LAST_RESTORE_TEST
+    LAST_RESTORE_TEST,
+    /** The time of the last rehearsal that passed, in the same way. */
+    LAST_REHEARSAL,
+    /** The seconds that the copy took to start in that rehearsal. */
+    REHEARSAL_START
   }
 }

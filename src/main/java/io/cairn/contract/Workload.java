@@ -2,6 +2,7 @@ package io.cairn.contract;
 
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
+import io.cairn.graph.name.NodeName;
 import java.util.Optional;
 
 /** An engine for containers, VMs or services: layers whose data is snapshotted and backed up. */
@@ -34,4 +35,12 @@ public interface Workload extends LayerEngine {
    * @param copy shell for the root directory of the restored data, or for its image file
    */
   Optional<String> restoreCheck(Layer layer, String copy, Context context);
+
+  /**
+   * A command for a rehearsal on that standby, like {@link #restoreCheck}. It prints the seconds
+   * that the start took, or else the reason of its failure, and exits with 75 if it cannot tell.
+   */
+  default Optional<String> rehearsal(Layer layer, String copy, NodeName node, Cluster cluster) {
+    return Optional.empty();
+  }
 }

@@ -2,6 +2,7 @@ package io.cairn.graph;
 
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
+import io.cairn.graph.policy.Rehearsal;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,7 +28,8 @@ public record Service(
     Optional<LayerName> yields,
     List<ServiceFile> files,
     List<String> nodeSpecific,
-    List<String> local)
+    List<String> local,
+    Optional<Rehearsal> rehearsal)
     implements Application {
   public Service {
     declaredNodes = List.copyOf(declaredNodes);

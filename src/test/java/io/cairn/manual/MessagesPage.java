@@ -46,6 +46,7 @@ final class MessagesPage {
           Map.entry("NET", "networks"),
           Map.entry("WG", "WireGuard networks"),
           Map.entry("NOTIFY", "alerts"),
+          Map.entry("REHEARSAL", "rehearsals on the standby"),
           Map.entry("TIMER", "scheduled jobs"),
           Map.entry("PROTECT", "a running server that becomes a pair"),
           Map.entry("UPS", "the UPS"),

@@ -22,6 +22,7 @@ import io.cairn.engine.notify.NotifyEngine;
 import io.cairn.engine.pacemaker.PacemakerEngine;
 import io.cairn.engine.raid.ExistingArrays;
 import io.cairn.engine.raid.RaidEngine;
+import io.cairn.engine.rehearsal.RehearsalEngine;
 import io.cairn.engine.service.ServiceEngine;
 import io.cairn.engine.timer.TimerEngine;
 import io.cairn.engine.ups.UpsEngine;
@@ -62,6 +63,7 @@ public final class AllEngines {
                 new TimerEngine(),
                 new PacemakerEngine(),
                 new BackupEngine(),
+                new RehearsalEngine(),
                 new NotifyEngine(),
                 new UpsEngine(),
                 new ProtectionEngine(),

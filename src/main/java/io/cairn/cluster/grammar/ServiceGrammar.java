@@ -133,6 +133,7 @@ final class ServiceGrammar {
                   TimeoutGrammar.start("the unit's own, then 5m"),
                   TimeoutGrammar.stop("the unit's own"),
                   BackupGrammar.trial(),
+                  RehearsalGrammar.KEY,
                   LayerGrammar.yields())
               .instead("over", "nodes", ShortFormGrammar.STORAGE),
           new LayerPage(
@@ -186,6 +187,7 @@ final class ServiceGrammar {
         FieldValues.layer(layer, LayerGrammar.YIELDS),
         ServiceFileGrammar.read(layer),
         FieldValues.texts(layer, "node-specific"),
-        FieldValues.texts(layer, "local"));
+        FieldValues.texts(layer, "local"),
+        RehearsalGrammar.read(layer));
   }
 }

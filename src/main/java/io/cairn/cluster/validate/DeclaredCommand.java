@@ -2,6 +2,7 @@ package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.ReadyGrammar;
+import io.cairn.cluster.grammar.RehearsalGrammar;
 import io.cairn.cluster.grammar.RouteGrammar;
 import io.cairn.cluster.grammar.ServiceFileGrammar;
 import io.cairn.cluster.yaml.Value;
@@ -28,6 +29,9 @@ record DeclaredCommand(String layer, String key, Value.Word word) {
               layer
                   .fields(RouteGrammar.ROUTE)
                   .ifPresent(route -> all.addAll(in(name, "route.", route, "run", "check")));
+              layer
+                  .fields(RehearsalGrammar.REHEARSE)
+                  .ifPresent(fields -> all.addAll(in(name, "rehearse.", fields, "check")));
               ServiceFileGrammar.entries(layer)
                   .values()
                   .forEach(file -> all.addAll(in(name, "", file, "validate", "on-change")));

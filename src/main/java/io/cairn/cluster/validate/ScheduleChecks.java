@@ -1,6 +1,7 @@
 package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.Draft;
+import io.cairn.cluster.grammar.RehearsalGrammar;
 import io.cairn.cluster.grammar.ScheduleSuggestions;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
@@ -22,6 +23,9 @@ record ScheduleChecks(Draft draft, Problems problems) {
 
   void run() {
     Stream.concat(draft.file().fields("backup").stream(), draft.layers().values().stream())
+        .flatMap(
+            fields ->
+                Stream.concat(Stream.of(fields), fields.fields(RehearsalGrammar.REHEARSE).stream()))
         .flatMap(fields -> fields.value("every").stream())
         .map(Draft::words)
         .forEach(

@@ -62,6 +62,7 @@ final class NodeProbes {
                 TunnelMarker.SCRIPT,
                 ReleaseMarker.SCRIPT,
                 LayerScripts.TIMER.probe(),
+                LayerScripts.REHEARSAL.probe(),
                 ExportMarker.SCRIPT,
                 OmittedLayerHealth.probe(node, cluster, new Engines(needs.engines())),
                 scope == Scope.FULL ? Smart.SCRIPT : "",

@@ -184,6 +184,11 @@ public final class ServiceEngine
     return ServiceRestoreCheck.run(service(layer), copy, context.cluster());
   }
 
+  @Override
+  public Optional<String> rehearsal(Layer layer, String copy, NodeName node, Cluster cluster) {
+    return Optional.of(ServiceRestoreCheck.rehearse(service(layer), copy, node, cluster));
+  }
+
   /** The port in {@code ready} is the one that clients use. */
   @Override
   public List<FirewallPorts> ports(NodeName node, Context context) {

@@ -6,16 +6,18 @@ import io.cairn.contract.readiness.ReadinessProbe;
 import io.cairn.contract.step.ManagedFile;
 import io.cairn.contract.step.Step;
 import io.cairn.contract.systemd.MemberUnits;
+import io.cairn.contract.timeout.TimeLimits;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
+import io.cairn.graph.net.IpAddress;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
-import java.util.List;
 import java.util.Optional;
 
 /**
- * The restore test of services: a script on the nodes that starts a service with its restored data.
+ * The restore test and the rehearsal of services: a script on the nodes that starts a service with
+ * a copy of its data.
  */
 final class ServiceRestoreCheck {
   static final String PATH = "/usr/local/lib/cairn/service-trial.sh";
@@ -25,8 +27,13 @@ final class ServiceRestoreCheck {
 
   private ServiceRestoreCheck() {}
 
-  /** A service's data on several file systems is never restored at the same time. */
+  /** Whether the service needs the script. */
   static boolean isOf(Service layer, Cluster cluster) {
+    return isRestored(layer, cluster) || layer.rehearsal().isPresent();
+  }
+
+  /** A service's data on several file systems is never restored at the same time. */
+  private static boolean isRestored(Service layer, Cluster cluster) {
     return cluster.backup().isPresent() && ServiceUnit.mounts(layer, cluster).size() == 1;
   }
 
@@ -50,18 +57,37 @@ final class ServiceRestoreCheck {
    * @param copy shell for the root directory of the restored copy
    */
   static Optional<String> run(Service layer, String copy, Cluster cluster) {
-    if (!isOf(layer, cluster)) {
-      return Optional.empty();
-    }
-    List<String> words =
-        List.of(
-            // a private copy of a mount would keep its DRBD device open (mount_namespaces(7))
-            "unshare --mount --net --propagation slave -- sh " + PATH,
-            Shell.quote(layer.unit()),
-            copy,
-            Shell.quote(ServiceUnit.mounts(layer, cluster).getFirst().mount()),
-            ReadinessProbe.test(layer, cluster).map(Shell::quote).orElse("true"));
-    return Optional.of(String.join(" ", words));
+    return isRestored(layer, cluster)
+        ? Optional.of(call(layer, copy, ReadinessProbe.test(layer, cluster), cluster))
+        : Optional.empty();
+  }
+
+  /** See {@link io.cairn.contract.Workload#rehearsal}. */
+  static String rehearse(Service layer, String copy, NodeName node, Cluster cluster) {
+    TimeLimits limits = TimeLimits.of(layer);
+    return String.join(
+        " ",
+        call(layer, copy, ReadinessProbe.test(layer, node, cluster), cluster),
+        Shell.quote(DataCheck.of(layer, place(layer, cluster))),
+        // the script waits a third of this time for an answer
+        Long.toString(Math.max(limits.start() + limits.firstAnswer(), 3 * limits.firstAnswer())),
+        "\"$(ip -oneline address show scope global | awk '{ print $4 }') %s\""
+            .formatted(cluster.floatingIp(layer, node).map(IpAddress::toString).orElse("")));
+  }
+
+  private static String call(Service layer, String copy, Optional<String> ready, Cluster cluster) {
+    return String.join(
+        " ",
+        // a private copy of a mount would keep its DRBD device open (mount_namespaces(7))
+        "unshare --mount --net --propagation slave -- sh " + PATH,
+        Shell.quote(layer.unit()),
+        copy,
+        Shell.quote(place(layer, cluster)),
+        ready.map(Shell::quote).orElse("true"));
+  }
+
+  private static String place(Service layer, Cluster cluster) {
+    return ServiceUnit.mounts(layer, cluster).getFirst().mount();
   }
 
   // An overlay on a live root may see that root change, but cannot damage it (Linux kernel,

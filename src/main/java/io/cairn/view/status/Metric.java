@@ -23,7 +23,12 @@ enum Metric {
       "The start of the layer's last complete backup; 0 if there is none."),
   LAST_RESTORE_TEST(
       "backup_last_restore_test_timestamp_seconds",
-      "The time of the layer's last successful restore test; 0 if there is none.");
+      "The time of the layer's last successful restore test; 0 if there is none."),
+  LAST_REHEARSAL(
+      "rehearsal_last_success_timestamp_seconds",
+      "The time of the layer's last successful rehearsal on this standby; 0 if there is none."),
+  REHEARSAL_START(
+      "rehearsal_start_seconds", "The time that the copy took to start in that rehearsal.");
 
   private final String name;
   private final String help;

@@ -105,6 +105,8 @@ public final class Metrics {
           case QUORUM -> Metric.QUORUM;
           case LAST_BACKUP -> Metric.LAST_BACKUP;
           case LAST_RESTORE_TEST -> Metric.LAST_RESTORE_TEST;
+          case LAST_REHEARSAL -> Metric.LAST_REHEARSAL;
+          case REHEARSAL_START -> Metric.REHEARSAL_START;
         },
         figure.layer().map(layer -> node.add("layer", layer.text())).orElse(node),
         (double) figure.value());

@@ -43,6 +43,7 @@ record Feature(String name, String words) {
           new Feature("adoption", "handover"),
           new Feature("planned work", "pause|shutdown|stop-.*"),
           new Feature("upgrades", ".*upgrades?|downgrade"),
+          new Feature("Rehearsals", "engine.rehearsal"),
           new Feature("UPS", "engine.ups"),
           new Feature("alerts", "engine.notify"),
           new Feature("the web page", "web"),
