@@ -4,7 +4,6 @@ import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
-import io.cairn.app.session.StaleCheck;
 import io.cairn.contract.Context;
 import io.cairn.engine.export.LostWrites;
 import io.cairn.engine.pacemaker.WitnessBlock;
@@ -74,7 +73,7 @@ public record FailOver(
         return address.get();
       }
       Context context = session.failoverSurvey(session.layer(layer));
-      StaleCheck.warnOnly(session);
+      session.warnIfStaleAtEnd();
       return switch (plan(session, context)) {
         case ManualFailover.Feasibility.AlreadyThere(var base, var there) ->
             repeat(

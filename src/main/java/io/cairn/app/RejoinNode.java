@@ -4,7 +4,6 @@ import io.cairn.app.port.Result;
 import io.cairn.app.port.UserException;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
-import io.cairn.app.session.StaleCheck;
 import io.cairn.contract.Context;
 import io.cairn.engine.drbd.plan.SplitBrain;
 import io.cairn.engine.pacemaker.PacemakerOperations;
@@ -29,7 +28,7 @@ public record RejoinNode(Invocation invocation, String node, MoveChoices choices
                 + context.observed().unreachable()
                 + ". Nothing was changed.");
       }
-      StaleCheck.warnOnly(session);
+      session.warnIfStaleAtEnd();
       refuseSplitBrain(context);
       if (!session.run(Recovery.rejoin(context, returned))) {
         return Result.FAILED;

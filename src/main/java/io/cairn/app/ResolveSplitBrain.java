@@ -5,7 +5,6 @@ import io.cairn.app.port.UserException;
 import io.cairn.app.session.Approval;
 import io.cairn.app.session.Invocation;
 import io.cairn.app.session.Session;
-import io.cairn.app.session.StaleCheck;
 import io.cairn.contract.Context;
 import io.cairn.contract.systemd.Units;
 import io.cairn.engine.drbd.plan.SplitBrain;
@@ -45,7 +44,7 @@ public record ResolveSplitBrain(
             layer + " is not a DRBD resource; only these can have a split brain.");
       }
       Context context = session.emergencySurvey(List.of(resource));
-      StaleCheck.warnOnly(session);
+      session.warnIfStaleAtEnd();
       SequencedMap<Drbd, SplitBrain> splits = Recovery.splitBrains(context, resource);
       if (!splits.containsKey(resource)) {
         throw new UserException(

@@ -86,7 +86,7 @@ final class ApplicationTest {
       assertThat(call(scenario, failover)).isEqualTo(Result.DONE);
       assertThat(scenario.primary("r0")).contains("n2");
       assertThat(operator.lines()).contains("When n1 is repaired: cairn rejoin n1");
-      assertThat(operator.lines()).anyMatch(line -> line.contains("Continuing with this file"));
+      assertThat(operator.lines()).anyMatch(line -> line.contains("has used your file"));
       assertThat(call(scenario, ClusterHistory::read).entries())
           .extracting(entry -> entry.command() + ": " + entry.state().word())
           .containsExactly(

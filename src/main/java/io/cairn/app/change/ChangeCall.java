@@ -27,6 +27,7 @@ final class ChangeCall implements Approver {
   private Optional<PlanGate> gate = Optional.empty();
   private Optional<ProgressListener> console = Optional.empty();
   private Optional<String> unanswered = Optional.empty();
+  private boolean isPreview;
 
   /** The end of a call. */
   sealed interface Outcome {
@@ -67,6 +68,7 @@ final class ChangeCall implements Approver {
 
   private Outcome call(ChangeRequest request, Optional<ChangeProposal> approved) {
     log.nextCall();
+    isPreview = approved.isEmpty();
     ClusterSource source = new ClusterSource(server.source().path(), reporter);
     Frontend frontend = new Frontend(reporter, this, _ -> noSecret(), this::progress);
     try {
@@ -83,6 +85,11 @@ final class ChangeCall implements Approver {
       reporter.warn(String.valueOf(e.getMessage()));
       return new Outcome.Ended(false);
     }
+  }
+
+  @Override
+  public boolean isPreview() {
+    return isPreview;
   }
 
   private Optional<byte[]> noSecret() {

@@ -12,6 +12,11 @@ public interface Approver {
   /** Whether an operator is also waiting for the result; false for a background job. */
   boolean isAttended();
 
+  /** Whether the call only looks for its first plan, and must change nothing. */
+  default boolean isPreview() {
+    return false;
+  }
+
   /** Whether the answer is exactly that word; throws {@link UserException} if not interactive. */
   boolean confirm(String question, String word);
 

@@ -19,12 +19,20 @@ public record LastRevisions(int highest, Map<NodeName, Optional<Revision>> byNod
     byNode = Collections.unmodifiableMap(new LinkedHashMap<>(byNode));
   }
 
-  /** The revisions with the highest number: several if the nodes disagree about its inputs. */
+  /**
+   * The readable revisions with the highest number: several if the nodes disagree about its inputs.
+   */
   public List<Revision> newest() {
+    int readable =
+        byNode.values().stream()
+            .flatMap(Optional::stream)
+            .mapToInt(Revision::number)
+            .max()
+            .orElse(0);
     Map<String, Revision> byDigest = new LinkedHashMap<>();
     byNode.values().stream()
         .flatMap(Optional::stream)
-        .filter(revision -> revision.number() == highest)
+        .filter(revision -> revision.number() == readable)
         .forEach(revision -> byDigest.putIfAbsent(revision.inputs().digest(), revision));
     return List.copyOf(byDigest.values());
   }
@@ -45,7 +53,7 @@ public record LastRevisions(int highest, Map<NodeName, Optional<Revision>> byNod
     List<Revision> newest = newest();
     return newest.stream()
         .filter(last -> newest.size() == 1 && last.isComplete() && last.selection().isEmpty())
-        .filter(last -> last.inputs().digest().equals(inputs.digest()))
+        .filter(last -> last.number() == highest && last.inputs().digest().equals(inputs.digest()))
         .findFirst();
   }
 

@@ -31,8 +31,8 @@ public record RecordStore(ClusterConnection connection, Reporter reporter) {
 
   private static final int KEPT_REVISIONS = 50;
   private static final int KEPT_ENTRIES = 2000;
-  private static final Duration READ = Duration.ofSeconds(10);
-  private static final Duration WRITE = Duration.ofSeconds(30);
+  private static final Duration SHORT = Duration.ofSeconds(10);
+  private static final Duration LONG = Duration.ofSeconds(30);
 
   /** Only if the node's own limit fails does the connection close. */
   private static final Duration GRACE = Duration.ofSeconds(15);
@@ -43,12 +43,12 @@ public record RecordStore(ClusterConnection connection, Reporter reporter) {
   public LastRevisions last() {
     int highest = 0;
     Map<NodeName, Optional<Revision>> byNode = new LinkedHashMap<>();
-    String script = limited(readScript(Shell.quote(cluster())), READ);
+    String script = limited(readScript(Shell.quote(cluster())), SHORT);
     for (Map.Entry<NodeName, String> reply :
         run(
                 connection.connected(),
                 script,
-                READ,
+                SHORT,
                 node -> "the last revision on " + node + " cannot be read")
             .entrySet()) {
       Matcher record = NUMBERED.matcher(reply.getValue());
@@ -69,7 +69,7 @@ public record RecordStore(ClusterConnection connection, Reporter reporter) {
   /** The last revision of each cluster that the node belongs to, by the cluster's name. */
   public SortedMap<String, Revision> clustersOn(NodeName node) {
     String output =
-        run(List.of(node), limited(readScript("*"), READ), READ, _ -> "the node cannot be read")
+        run(List.of(node), limited(readScript("*"), SHORT), SHORT, _ -> "the node cannot be read")
             .get(node);
     if (output == null) {
       throw new UserException("nothing was written. Try another node.");
@@ -95,21 +95,25 @@ public record RecordStore(ClusterConnection connection, Reporter reporter) {
   /** Stores the revision on these nodes, and removes their oldest ones. */
   public void write(Revision revision, Collection<NodeName> nodes) {
     int number = revision.number();
-    String script = writeScript(number + ".json", 0, revision.line(), number - KEPT_REVISIONS);
+    String script =
+        writeScript(number + ".json", 0, revision.line(), number - KEPT_REVISIONS, LONG);
     run(
         nodes.stream().filter(connection.connected()::contains).toList(),
         script,
-        WRITE,
+        LONG,
         node -> "revision " + number + " is not recorded on " + node);
   }
 
-  /** Adds the entry to the history of each connected node. */
+  /**
+   * Adds the entry to the history of each connected node; briefly, since the next command waits for
+   * the lock.
+   */
   public void add(HistoryEntry entry) {
-    String script = writeScript("history", KEPT_ENTRIES - 1, entry.json().toString(), 0);
+    String script = writeScript("history", KEPT_ENTRIES - 1, entry.json().toString(), 0, SHORT);
     run(
         connection.connected(),
         script,
-        WRITE,
+        SHORT,
         node -> "this command is not in the history on " + node);
   }
 
@@ -118,13 +122,13 @@ public record RecordStore(ClusterConnection connection, Reporter reporter) {
     String file = Shell.quote(ROOT + "/" + cluster() + "/history");
     return run(
         connection.cluster().nodes().keySet(),
-        limited("[ ! -e %1$s ] || cat %1$s".formatted(file), READ),
-        READ,
+        limited("[ ! -e %1$s ] || cat %1$s".formatted(file), SHORT),
+        SHORT,
         node -> "the history on " + node + " cannot be read");
   }
 
   /** printf is a builtin, so the line is in no argument list. */
-  private String writeScript(String name, int keptLines, String line, int expired) {
+  private String writeScript(String name, int keptLines, String line, int expired, Duration limit) {
     String script =
         Script.resource(RecordStore.class, "write-record.sh")
             .withShell("root", ROOT)
@@ -134,7 +138,7 @@ public record RecordStore(ClusterConnection connection, Reporter reporter) {
             .withShell("bytes", line.getBytes(StandardCharsets.UTF_8).length + 1)
             .withShell("expired", expired)
             .text();
-    return "printf '%s\\n' " + Shell.quote(line) + " | " + limited(script, WRITE);
+    return "printf '%s\\n' " + Shell.quote(line) + " | " + limited(script, limit);
   }
 
   /** With KILL, timeout(1) ends too, and does not wait for a process that a disk has blocked. */

@@ -66,7 +66,8 @@ public final class RecordedApply {
   /** Reports the outcome; after a success, the nodes have the text, also for their backups. */
   public Result finish(Apply.Outcome outcome, Context before) {
     Result result = ApplyOutcomes.finish(outcome, inputs.text(), before, session);
-    if (outcome instanceof Apply.Outcome.NothingToDo) {
+    if (outcome instanceof Apply.Outcome.NothingToDo
+        && !session.invocation().frontend().approver().isPreview()) {
       complete();
     }
     return result;

@@ -34,6 +34,7 @@ public final class Session implements AutoCloseable {
   private final ClusterConnection connection;
   private final ProgressListener progress;
   private final CommandRecord command;
+  private boolean warnsIfStale;
 
   Session(Invocation invocation, ClusterFile file, NodeLock lock, ProgressListener progress) {
     Cluster cluster = invocation.cluster(file);
@@ -71,6 +72,11 @@ public final class Session implements AutoCloseable {
   /** This command's entry in the history. */
   public CommandRecord history() {
     return command;
+  }
+
+  /** For an emergency command, whose work must not wait for git or a node's system disk. */
+  public void warnIfStaleAtEnd() {
+    warnsIfStale = true;
   }
 
   public Layer layer(String name) {
@@ -208,6 +214,9 @@ public final class Session implements AutoCloseable {
   public void close() {
     try {
       command.close(connection.runs());
+      if (warnsIfStale) {
+        StaleCheck.warnOnly(this);
+      }
     } finally {
       hosts.forEach(Host::close);
       progress.close();

@@ -23,7 +23,7 @@ public record StaleCheck(Invocation invocation, LastRevisions last, Inputs local
   }
 
   /** For an emergency command: one warning at most, whatever fails. */
-  public static void warnOnly(Session session) {
+  static void warnOnly(Session session) {
     try {
       of(session, session.invocation().source().text())
           .unseen()
@@ -33,7 +33,7 @@ public record StaleCheck(Invocation invocation, LastRevisions last, Inputs local
                       .reporter()
                       .warn(
                           notSeen(revision)
-                              + " Continuing with this file; 'cairn pull' fetches the other."));
+                              + " This command has used your file; 'cairn pull' fetches the other."));
     } catch (RuntimeException e) {
       session
           .reporter()
@@ -95,7 +95,7 @@ public record StaleCheck(Invocation invocation, LastRevisions last, Inputs local
           over != 0
               ? "the last revision is %d, not %d.".formatted(number, over)
               : "revision " + number + " has 'stale: refuse'.",
-          "Update this checkout with 'git pull' or 'cairn pull'. To replace the revision: cairn apply --over "
+          "Update this checkout with 'git pull', or run 'cairn pull' in an empty directory. To replace the revision: cairn apply --over "
               + number);
     }
     if (!isApproved && !invocation.frontend().approver().isInteractive()) {
