@@ -12,8 +12,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rehearse",
     description = {
-      "Lets the standby start a service on a snapshot of its replica, and discards the copy.",
-      "The service keeps running on the active node. Exits with 1 if the copy fails, and with 2 if the rehearsal is inconclusive."
+      "Lets the standby start a copy of a service, as a test.",
+      "The copy runs on a snapshot of the standby's replica, without a network. The service keeps running on the active node.",
+      "Exits with 1 if the copy fails, and with 2 if the rehearsal is inconclusive."
     },
     footer = {"  cairn rehearse db"})
 public final class RehearseCommand implements Callable<Integer> {
