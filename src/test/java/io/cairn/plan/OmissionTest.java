@@ -56,6 +56,7 @@ final class OmissionTest {
           failback: true
           node-timeout: 5s
           monitor-interval: 20s
+          stale: refuse
           """,
           "vps/with-snapshots",
           """
