@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cairn.Golden;
 import io.cairn.contract.LoopbackServer;
+import io.cairn.survey.EditedCase;
 import io.cairn.view.status.Metrics;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,19 @@ class MetricsTest {
   private static String metrics(String name) throws IOException {
     return Metrics.of(
         PlanCasesTest.context(Path.of("src/test/resources/cases/plan", name)), Instant.EPOCH);
+  }
+
+  /** No recorded cluster has a rehearsal. */
+  private static String rehearsed(Path folder) throws IOException {
+    return Metrics.of(
+        EditedCase.of(
+            "protect/untouched",
+            folder,
+            (name, text) ->
+                name.contains("db")
+                    ? text + "= rehearsal:postgresql\n| passed 1800000000\n| passed 14\n"
+                    : text.replace("    ready:", "    rehearse: { every: daily }\n    ready:")),
+        Instant.EPOCH);
   }
 
   private static Set<String> names(String text) {
@@ -61,8 +75,8 @@ class MetricsTest {
   }
 
   @Test
-  void theManualAndTheRulesNameTheMetricsThatExist() throws IOException {
-    Set<String> printed = new TreeSet<>();
+  void theManualAndTheRulesNameTheMetricsThatExist(@TempDir Path folder) throws IOException {
+    Set<String> printed = new TreeSet<>(names(rehearsed(folder)));
     for (String name : CASES) {
       printed.addAll(names(metrics(name)));
     }
