@@ -68,7 +68,7 @@ abstract sealed class IsolatedTestbed implements Testbed permits FixtureCloud, F
   }
 
   private Path directory() {
-    return lab.directory().resolve(driver.getParent().getFileName());
+    return lab.directory().resolve(driver.getName(driver.getNameCount() - 2));
   }
 
   @Override
