@@ -19,6 +19,9 @@ public record NodeState(
   /** The aspect of a node's backups. */
   public static final String BACKUP = "backup";
 
+  /** Followed by the layer's name, the aspect of a standby's rehearsals. */
+  public static final String REHEARSAL = "rehearsal ";
+
   public NodeState {
     detail = IpAddress.shortenedIn(Printable.text(detail));
     findings = List.copyOf(findings);

@@ -89,7 +89,7 @@ public final class RehearsalReport {
         ? Optional.of(
             new NodeState(
                 node,
-                "rehearsal " + name(),
+                NodeState.REHEARSAL + name(),
                 isFine ? Health.OK : Health.DEGRADED,
                 summary(),
                 findings))

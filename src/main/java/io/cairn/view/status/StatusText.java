@@ -63,6 +63,7 @@ public final class StatusText {
     lines.addAll(layers());
     lines.addAll(lags());
     lines.addAll(backups());
+    lines.addAll(rehearsals());
     List<String> wrong = wrong();
     if (!wrong.isEmpty()) {
       lines.add("");
@@ -79,6 +80,17 @@ public final class StatusText {
                     status.nodesOf(layer).stream()
                         .flatMap(node -> status.state(layer.name(), node).stream()))
             .flatMap(state -> state.lag().map(lag -> state.layer() + " on " + lag.words()).stream())
+            .flatMap(text -> Prose.wrap(text, screen.width()).stream())
+            .toList();
+    return lines.isEmpty() ? lines : Stream.concat(Stream.of(""), lines.stream()).toList();
+  }
+
+  /** A failed one stands below its node. */
+  private List<String> rehearsals() {
+    List<String> lines =
+        status.aspects().stream()
+            .filter(it -> it.aspect().startsWith(NodeState.REHEARSAL) && it.health() == Health.OK)
+            .map(it -> "%s on %s: %s".formatted(it.aspect(), it.node(), it.detail()))
             .flatMap(text -> Prose.wrap(text, screen.width()).stream())
             .toList();
     return lines.isEmpty() ? lines : Stream.concat(Stream.of(""), lines.stream()).toList();

@@ -1,12 +1,16 @@
 ## The built-in data check of PostgreSQL, run in a copy of the node. A server that answers may still lack a locale, which it
 ## checks after the login (postinit.c, CheckMyDatabase), or a library or a tablespace, which it opens at their first use.
 place=@place@ checked=''
-sql() { PGOPTIONS='-c lc_messages=C' runuser -u "$owner" -- psql --cluster "$version/$cluster" -X -q -A -t -w -c "$1" < /dev/null; }
+session() { PGOPTIONS='-c lc_messages=C' runuser -u "$owner" -- psql --cluster "$version/$cluster" -X -q -A -t -w "$@"; }
+sql() { session -c "$1" < /dev/null; }
+## PostgreSQL's own functions have OIDs below 16384 (transam.h, FirstNormalObjectId). A library may refuse to be loaded after
+## the start, which is no fault (dfmgr.c has the messages).
 check_database() {
-  libraries=$(sql "select distinct quote_literal(probin) from pg_proc where probin is not null") || return
-  # a library may refuse to be loaded after the start, which is no fault (dfmgr.c has the messages)
-  ! printf '%s\n' "$libraries" | while IFS= read -r each; do [ -z "$each" ] || sql "load $each" 2>&1; done |
-    grep -E 'could not (access file|load library)|incompatible library'
+  said=$(session 2>&1 << 'END'
+select distinct format('load %L', probin) from pg_proc where probin is not null and oid >= 16384 \gexec
+END
+  ) || { printf '%s\n' "$said"; return 1; }
+  ! printf '%s\n' "$said" | grep -E 'could not (access file|load library)|incompatible library'
 }
 cd / || exit
 while read -r version cluster _ status owner directory _; do
