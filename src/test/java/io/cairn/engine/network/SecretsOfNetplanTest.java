@@ -41,7 +41,7 @@ class SecretsOfNetplanTest {
       write("bin/" + tool, "#!/bin/sh\n");
       assertThat(root.resolve("bin/" + tool).toFile().setExecutable(true)).isTrue();
     }
-    Files.createDirectories(root.resolve("run/systemd/netif"));
+    write("run/systemd/netif/state", "");
     ProcessBuilder builder =
         new ProcessBuilder(
                 "dash", "-c", probe.script().replaceAll("(?<=[ \"])/(etc|lib|run)/", root + "/$1/"))
