@@ -28,7 +28,7 @@ class ServiceRestoreCheckTest {
         esac
       }
       fault
-      set -- postgresql.service
+      set -- postgresql.service 0 150
       """;
 
   @ParameterizedTest
