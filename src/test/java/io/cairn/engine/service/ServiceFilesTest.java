@@ -262,10 +262,11 @@ final class ServiceFilesTest {
   @Test
   void failedRestoreTestShowsTheJournalOnlyOnANodeWithoutSecrets() {
     String wait = ServiceRestoreCheck.file().text().split("cairn-trial <<'END'\n|\nEND\n", -1)[1];
-    String trial = "set -- app.service\n" + wait.replace("/cairn-members", "/dev/null");
+    String trial = "set -- app.service 0 150\n" + wait.replace("/cairn-members", "/dev/null");
     assertThat(node.run(trial)).startsWith("journal: ").endsWith("exit 1");
     node.afterApplying(KEY);
-    assertThat(node.run(trial)).isEqualTo("exit 1");
+    assertThat(node.run(trial))
+        .isEqualTo("the log is not shown, because a service has secret files\nexit 1");
   }
 
   @Test
