@@ -85,6 +85,9 @@ record Call(Server server, List<String> argv, Supplier<String> input, Runnable m
           operands.add(argument);
         } else if (argument.equals("--")) {
           onlyOperands = true;
+        } else if (argument.startsWith("--property=")) {
+          // systemctl(1) adds these up
+          options.merge("--property", argument.substring(equals + 1), (a, b) -> a + "," + b);
         } else if (argument.startsWith("--") && equals > 0) {
           options.put(argument.substring(0, equals), argument.substring(equals + 1));
         } else if (takingValue.contains(argument) && i + 1 < arguments.size()) {

@@ -174,6 +174,14 @@ final class ServiceTools {
           "EnvironmentFiles",
           "WorkingDirectory",
           "BindPaths",
+          "BindReadOnlyPaths",
+          "Type",
+          "Group",
+          "DynamicUser",
+          "StateDirectory",
+          "CacheDirectory",
+          "LogsDirectory",
+          "ConfigurationDirectory",
           "RootDirectory",
           "RootImage" ->
           "";
