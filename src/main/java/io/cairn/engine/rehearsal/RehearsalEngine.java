@@ -2,7 +2,6 @@ package io.cairn.engine.rehearsal;
 
 import io.cairn.contract.Alerting;
 import io.cairn.contract.Context;
-import io.cairn.contract.Engine;
 import io.cairn.contract.LayerScripts;
 import io.cairn.contract.Measured;
 import io.cairn.contract.NodeState;
@@ -17,7 +16,6 @@ import io.cairn.graph.Service;
 import io.cairn.graph.name.NodeName;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The engine for rehearsals; it owns no layer. Findings: {@code REHEARSAL-xx}. */
@@ -37,11 +35,6 @@ public final class RehearsalEngine implements Alerting, Measured {
                     Stream.of(RehearsalFacts.probe(files), Probe.file(files.script())),
                     files.units().stream().map(Units::path).map(Probe::file)))
         .toList();
-  }
-
-  @Override
-  public Optional<Engine> forFailover() {
-    return Optional.empty();
   }
 
   @Override
