@@ -24,7 +24,7 @@ public final class IpQuery {
           List.of());
 
   /** The interfaces as JSON, as a shell word. */
-  public static final String LINKS = "\"$shared_ip_1\"";
+  public static final String LINKS = "\"${shared_ip_1-}\"";
 
   private IpQuery() {}
 
@@ -33,12 +33,12 @@ public final class IpQuery {
   }
 
   public static Probe ipv4Routes(String name) {
-    return probe(name, "\"$shared_ip_2\"", "route show default");
+    return probe(name, "\"${shared_ip_2-}\"", "route show default");
   }
 
   /** The default routes of all tables. */
   public static Probe ipv6Routes(String name) {
-    return probe(name, "\"$shared_ip_3\"", "route show table all ::/0");
+    return probe(name, "\"${shared_ip_3-}\"", "route show table all ::/0");
   }
 
   private static Probe probe(String name, String answer, String command) {
