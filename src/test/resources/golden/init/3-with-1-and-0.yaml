@@ -33,3 +33,6 @@ layers:
   # db: { type: service, unit: postgresql, packages: [postgresql], ready: 5432,
   #       storage: { over: half1, mount: /var/lib/postgresql } }
   # For a floating IP, add `address: IP` to it, and the clients' network to `networks`.
+  # With `rehearse: { every: daily }` in a service, the standby starts a copy on a snapshot each night.
+  # That shows whether it could take over. Writes are slower for those minutes.
+  # It needs LVM, and 20% of the space. For that layout: cairn init --rehearse

@@ -18,6 +18,9 @@ layers:
   # db: { type: service, unit: postgresql, packages: [postgresql], ready: 5432,
   #       storage: { over: /dev/disk/by-id/virtio-store1, mount: /var/lib/postgresql } }
   # For a floating IP in the network above, add `address: IP` to it.
+  # With `rehearse: { every: daily }` in a service, the standby starts a copy on a snapshot each night.
+  # That shows whether it could take over. Writes are slower for those minutes.
+  # It needs LVM, and 20% of the space. For that layout: cairn init --rehearse
 
 # For automatic failover, add any small third server to the nodes, write `fence: watchdog` for both servers, and:
 # failover: automatic

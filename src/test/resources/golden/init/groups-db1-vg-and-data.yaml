@@ -24,6 +24,8 @@ layers:
   # db: { type: service, unit: postgresql, packages: [postgresql], ready: 5432,
   #       storage: { over: { db1: volume1, db2: volume2 }, mount: /var/lib/postgresql } }
   # For a floating IP, add `address: IP` to it, and the clients' network to `networks`.
+  # With `rehearse: { every: daily }` in a service, the standby starts a copy on a snapshot each night.
+  # That shows whether it could take over. Writes are slower for those minutes.
 
 # For automatic failover, add any small third server to the nodes, write `fence: watchdog` for both servers, and:
 # failover: automatic

@@ -31,3 +31,6 @@ layers:
   # db: { type: service, unit: postgresql, packages: [postgresql], ready: 5432,
   #       storage: { over: half1, mount: /var/lib/postgresql } }
   # For a floating IP in the network above, add `address: IP` to it.
+  # With `rehearse: { every: daily }` in a service, the standby starts a copy on a snapshot each night.
+  # That shows whether it could take over. Writes are slower for those minutes.
+  # It needs LVM, and 20% of the space. For that layout: cairn init --rehearse

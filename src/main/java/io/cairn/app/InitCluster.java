@@ -26,8 +26,10 @@ import java.util.function.Function;
  *
  * @param hosts the servers, as ssh(1) takes them
  * @param name the cluster's name; in the lab, that of the lab
+ * @param rehearse whether to leave room for the snapshot of a rehearsal
  */
-public record InitCluster(Invocation invocation, List<String> hosts, Optional<String> name) {
+public record InitCluster(
+    Invocation invocation, List<String> hosts, Optional<String> name, boolean rehearse) {
   public InitCluster {
     hosts = List.copyOf(hosts);
   }
@@ -50,7 +52,13 @@ public record InitCluster(Invocation invocation, List<String> hosts, Optional<St
     List<ForeignServer> surveyed = survey();
     List<Server> servers = surveyed.stream().map(it -> Server.of(it.ssh(), it.facts())).toList();
     invocation.reporter().say(Inventory.text(servers).replaceFirst("\n\\z", ""));
-    Optional<String> obstacle = Proposal.obstacle(servers);
+    Optional<String> obstacle =
+        Proposal.obstacle(servers)
+            .or(
+                () ->
+                    Proposal.rehearsalObstacle(servers)
+                        .filter(_ -> rehearse)
+                        .map(why -> why + ". Omit --rehearse."));
     if (obstacle.isPresent()) {
       throw new UserException(obstacle.get());
     }
@@ -75,7 +83,8 @@ public record InitCluster(Invocation invocation, List<String> hosts, Optional<St
         new Proposal.Answers(
             name.orElseGet(() -> Proposal.clusterName(servers)),
             networks.stream().findFirst(),
-            "/srv/data"),
+            "/srv/data",
+            rehearse),
         networks);
   }
 

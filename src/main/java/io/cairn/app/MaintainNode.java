@@ -243,7 +243,7 @@ public record MaintainNode(Invocation invocation, String name, MoveChoices choic
   }
 
   /** Sets or clears Pacemaker's standby attribute, if Pacemaker is running. */
-  private static boolean standby(Session session, NodeName node, boolean on) {
+  static boolean standby(Session session, NodeName node, boolean on) {
     Plan plan = Plan.of(PacemakerOperations.standby(node, on, session.survey()));
     return plan.isEmpty() || session.run(plan);
   }

@@ -53,6 +53,7 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, MoveChoices ch
   private Result upgrade(ClusterFile file, NodeName node) {
     Changed changed;
     PendingUpgrades due;
+    new UpgradeRehearsals(invocation, file).beforeLeaving(node);
     try (Session session = invocation.changing(file, "cairn upgrade " + node)) {
       Context context = session.survey();
       requireHealthy(context, node);
@@ -104,6 +105,9 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, MoveChoices ch
         boot,
         now -> butForStandby(now, node).isHealthy(),
         "%1$s is not healthy again. When it is: cairn maintain %1$s --done".formatted(node));
+    if (!rehearseOn(file, node)) {
+      return Result.FAILED;
+    }
     try (Session session = invocation.changing(file, "cairn upgrade " + node)) {
       Result returned = MaintainNode.returnToService(session, node, choices.mode());
       if (returned != Result.DONE) {
@@ -120,6 +124,21 @@ public record UpgradeNodes(Invocation invocation, boolean reboot, MoveChoices ch
                 && Recovery.awayFromHome(now, node).isEmpty(),
         node + " is upgraded, but the cluster is not healthy again: see 'cairn status'.");
     return Result.DONE;
+  }
+
+  /** The node first leaves Pacemaker's standby mode, so that a failover need not wait. */
+  private boolean rehearseOn(ClusterFile file, NodeName node) {
+    UpgradeRehearsals rehearsals = new UpgradeRehearsals(invocation, file);
+    if (!rehearsals.areDeclared()) {
+      return true;
+    }
+    try (Session session = invocation.changing(file, "cairn upgrade " + node)) {
+      if (!MaintainNode.standby(session, node, false)) {
+        return false;
+      }
+    }
+    rehearsals.beforeReturning(node);
+    return true;
   }
 
   private static String summary(NodeName node, PendingUpgrades due, boolean hasRebooted) {

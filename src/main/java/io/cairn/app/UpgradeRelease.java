@@ -140,6 +140,7 @@ public record UpgradeRelease(Invocation invocation, String release, MoveChoices 
   }
 
   private boolean begin(ClusterFile file, NodeName node) {
+    new UpgradeRehearsals(invocation, file).beforeLeaving(node);
     try (Session session = open(file)) {
       requireReady(session.survey(), node);
       return preventResetLoops(session, node)

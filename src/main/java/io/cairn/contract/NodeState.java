@@ -27,6 +27,10 @@ public record NodeState(
     findings = List.copyOf(findings);
   }
 
+  public boolean isRehearsal() {
+    return aspect.startsWith(REHEARSAL);
+  }
+
   /** The aspect of a node's link to that network. */
   public static String aspectOf(NetworkName network) {
     return "network " + network;

@@ -37,10 +37,12 @@ public interface Workload extends LayerEngine {
   Optional<String> restoreCheck(Layer layer, String copy, Context context);
 
   /**
-   * A command for a rehearsal on that standby, like {@link #restoreCheck}. It prints the seconds
-   * that the start took, or else the reason of its failure, and exits with 75 if it cannot tell.
+   * The commands for a rehearsal on that standby. Empty where the layer cannot be rehearsed.
+   *
+   * @param copy shell for the root directory of the mounted snapshot, or for its device
    */
-  default Optional<String> rehearsal(Layer layer, String copy, NodeName node, Cluster cluster) {
+  default Optional<RehearsalCommands> rehearsal(
+      Layer layer, String copy, NodeName node, Context context) {
     return Optional.empty();
   }
 }

@@ -425,10 +425,11 @@ public enum Code implements MessageCode {
   RAID_EXISTING_DIFFERS("RAID-21", POSSIBLE, "Existing array has another level or other members"),
   RAID_EXISTING_UNLISTED("RAID-22", POSSIBLE, "Existing array is not listed in mdadm.conf"),
 
-  REHEARSAL_UNSUPPORTED("REHEARSAL-01", POSSIBLE, "The service cannot be rehearsed"),
-  REHEARSAL_FAILED("REHEARSAL-02", UNCERTAIN, "A copy of the service has failed on the standby"),
+  REHEARSAL_UNSUPPORTED("REHEARSAL-01", POSSIBLE, "The layer cannot be rehearsed"),
+  REHEARSAL_FAILED("REHEARSAL-02", UNCERTAIN, "A copy of the layer has failed on the standby"),
   REHEARSAL_INCONCLUSIVE("REHEARSAL-03", POSSIBLE, "The last rehearsal was inconclusive"),
   REHEARSAL_SNAPSHOT_LEFT("REHEARSAL-04", POSSIBLE, "The snapshot of a rehearsal is left over"),
+  REHEARSAL_OVERDUE("REHEARSAL-05", UNCERTAIN, "The scheduled rehearsals have no verdict"),
 
   SERVICE_IDS_DIFFER(
       "SERVICE-01", UNCERTAIN, "UID or GID differs from that of the service's files"),

@@ -1,6 +1,7 @@
 package io.cairn.graph;
 
 import io.cairn.graph.name.LayerName;
+import io.cairn.graph.policy.Rehearsal;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,7 +22,8 @@ public record ComposeApp(
     List<String> jobs,
     Optional<String> revision,
     Optional<Readiness> ready,
-    Timeouts timeouts)
+    Timeouts timeouts,
+    Optional<Rehearsal> rehearsal)
     implements Application {
   public ComposeApp {
     jobs = List.copyOf(jobs);

@@ -3,6 +3,7 @@ package io.cairn.graph;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NetworkName;
 import io.cairn.graph.net.Subnet;
+import io.cairn.graph.policy.Rehearsal;
 import io.cairn.graph.policy.SnapshotSchedule;
 import io.cairn.graph.unit.Plural;
 import io.cairn.graph.unit.Size;
@@ -35,7 +36,8 @@ public record Lxc(
     Optional<Readiness> ready,
     Timeouts timeouts,
     Optional<LayerName> yields,
-    ContainerContents contents)
+    ContainerContents contents,
+    Optional<Rehearsal> rehearsal)
     implements Guest {
   public Lxc {
     snapshots = List.copyOf(snapshots);

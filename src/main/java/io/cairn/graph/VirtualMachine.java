@@ -3,6 +3,7 @@ package io.cairn.graph;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NetworkName;
 import io.cairn.graph.net.Subnet;
+import io.cairn.graph.policy.Rehearsal;
 import io.cairn.graph.unit.Plural;
 import io.cairn.graph.unit.Size;
 import java.util.List;
@@ -33,7 +34,8 @@ public record VirtualMachine(
     List<GuestNic> furtherNics,
     Optional<Readiness> ready,
     Timeouts timeouts,
-    Optional<LayerName> yields)
+    Optional<LayerName> yields,
+    Optional<Rehearsal> rehearsal)
     implements Guest {
   public VirtualMachine {
     furtherNics = List.copyOf(furtherNics);

@@ -90,7 +90,8 @@ record CopyProposal(ServerPair pair, List<String> paths, boolean hasMetadata)
   @Override
   public String text(String cluster) {
     Function<Directory, Size> size =
-        servers().allMatch(server -> group(server, disk(Directory::ample)).isPresent())
+        servers()
+                .allMatch(server -> group(server, withSnapshot(disk(Directory::ample))).isPresent())
             ? Directory::ample
             : Directory::least;
     FileDraft draft = pair.draft();
@@ -108,11 +109,27 @@ record CopyProposal(ServerPair pair, List<String> paths, boolean hasMetadata)
             : volumes(draft, resource, size);
     new ServiceLayers(inspection(), pair.second().name())
         .add(draft, fileSystems.size() == 1 ? fileSystems.getFirst() : fileSystems.toString());
+    if (paths.size() == 1) {
+      RehearsalOffer.describeForLater(
+          draft.layers,
+          disk(size),
+          servers().allMatch(server -> group(server, withSnapshot(disk(size))).isPresent()));
+    }
     return ServerPair.text(draft, cluster, resource);
   }
 
+  /** Several directories get a volume group over DRBD, which cannot be rehearsed. */
+  private Size withSnapshot(Size disk) {
+    return paths.size() == 1 ? RehearsalOffer.withRoom(disk) : disk;
+  }
+
   private String disks(FileDraft draft, Size size) {
-    List<String> groups = servers().map(server -> group(server, size).orElseThrow()).toList();
+    List<String> groups =
+        servers()
+            .map(
+                server ->
+                    group(server, withSnapshot(size)).or(() -> group(server, size)).orElseThrow())
+            .toList();
     servers().forEach(server -> claimNames(draft, server, groups));
     String why = "room for the files, and for their growth";
     String name = draft.name("r0-disk");

@@ -35,8 +35,10 @@ public final class Proposal {
    * @param cluster the cluster's name
    * @param network the replication network; empty for a single server, or if none is shared
    * @param mount the mount point
+   * @param rehearse whether to leave room for the snapshot of a rehearsal
    */
-  public record Answers(String cluster, Optional<ReplicationNetwork> network, String mount) {}
+  public record Answers(
+      String cluster, Optional<ReplicationNetwork> network, String mount, boolean rehearse) {}
 
   /** The common prefix of the servers' names, such as {@code db} for db1 and db2. */
   public static String clusterName(List<Server> servers) {
@@ -154,7 +156,9 @@ public final class Proposal {
       return volumes.add(layers);
     }
     PerNodeValue data = array("disks", PerNodeValue.of(disks.data()), disks.width());
-    return disks.isCached() ? volume("volume", servers, group(data), 1) : data;
+    return disks.isCached() || answers.rehearse()
+        ? volume("volume", servers, group(data), 1)
+        : data;
   }
 
   private void pairs() {
@@ -177,11 +181,35 @@ public final class Proposal {
     layers.comment(
         volumes.unused("db")
             + ": { type: service, unit: postgresql, packages: [postgresql], ready: 5432,");
-    layers.comment("      storage: { over: " + device + ", mount: /var/lib/postgresql } }");
+    layers.comment(
+        "      storage: { over: %s, mount: /var/lib/postgresql }%s }"
+            .formatted(device, answers.rehearse() ? ", " + RehearsalOffer.KEY : ""));
     layers.comment(
         answers.network().filter(ReplicationNetwork::login).isPresent()
             ? "For a floating IP in the network above, add `address: IP` to it."
             : "For a floating IP, add `address: IP` to it, and the clients' network to `networks`.");
+    offerRehearsals();
+  }
+
+  private void offerRehearsals() {
+    if (answers.rehearse() || volumes.areNeeded()) {
+      RehearsalOffer.describe(layers);
+    } else if (!disks.isCached()) {
+      RehearsalOffer.describe(layers);
+      layers.comment(
+          "It needs LVM, and %d%% of the space. For that layout: cairn init --rehearse"
+              .formatted(100 - RehearsalOffer.PERCENT));
+    }
+  }
+
+  /** The reason why those servers get no layout for rehearsals; empty if they do. */
+  public static Optional<String> rehearsalObstacle(List<Server> servers) {
+    if (servers.size() == 1) {
+      return Optional.of("a rehearsal needs a second server");
+    }
+    return !new GroupVolumes(servers).areNeeded() && ChosenDisks.of(servers).isCached()
+        ? Optional.of("these disks get a volume with an SSD cache, which cannot be rehearsed")
+        : Optional.empty();
   }
 
   /** A volume group with its physical volumes for data and, if any, for a cache. */
@@ -225,17 +253,25 @@ public final class Proposal {
         name,
         group.cache().isPresent()
             ? "on the hard disks, with an SSD cache that can fail without data loss"
-            : "half of the space: each server is in two pairs",
+            : share(parts),
         "type: lv",
         "over: store",
         on.size() < servers.size() ? "nodes: " + names(on) : "",
         group.cache().isPresent() ? "on: " + data : "",
-        "size: " + 100 / parts + "%",
+        "size: " + (answers.rehearse() ? RehearsalOffer.PERCENT : 100) / parts + "%",
         group
             .cache()
             .map(cache -> "cache: { on: " + cache.on(on) + ", size: " + cacheSize(parts) + " }")
             .orElse(""));
     return data.layer(name);
+  }
+
+  private String share(int parts) {
+    if (!answers.rehearse()) {
+      return "half of the space: each server is in two pairs";
+    }
+    return (parts == 1 ? "" : "each server is in two pairs; ")
+        + "the free space is for the snapshots of rehearsals and backups";
   }
 
   /** Nine tenths of the space, which leaves the rest for the cache's metadata and its spare. */

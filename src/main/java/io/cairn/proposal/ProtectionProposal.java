@@ -113,7 +113,29 @@ public record ProtectionProposal(ServerPair pair, String mount, Optional<String>
         "mount: " + mount,
         YamlScalars.list("options", inspection().options()));
     new ServiceLayers(inspection(), pair.second().name()).add(draft, data);
+    if (canBeRehearsed()) {
+      RehearsalOffer.describeForLater(draft.layers, spaceOnSecond(), hasRoomForSnapshots());
+    }
     return ServerPair.text(draft, cluster, resource);
+  }
+
+  /** A rehearsal needs the volume as a layer, which one that is named like a group is not. */
+  private boolean canBeRehearsed() {
+    return metadata.isEmpty()
+        && List.of("ext4", "xfs").contains(inspection().format())
+        && !isNamedLikeGroup(inspection().volume().orElseThrow());
+  }
+
+  private boolean isNamedLikeGroup(Lv volume) {
+    return List.of(volume.group(), secondGroup().orElseThrow()).contains(volume.name());
+  }
+
+  private boolean hasRoomForSnapshots() {
+    Size onSecond = RehearsalOffer.withRoom(spaceOnSecond());
+    Size onFirst = new Size(onSecond.bytes() - data().size().bytes());
+    return ServerPair.groupsWith(onFirst, pair.first()).anyMatch(preferredGroup()::equals)
+        && ServerPair.groupsWith(onSecond, pair.second())
+            .anyMatch(secondGroup().orElseThrow()::equals);
   }
 
   /** Two keys of the resource; an empty one is omitted. */
@@ -137,7 +159,7 @@ public record ProtectionProposal(ServerPair pair, String mount, Optional<String>
     String other = secondGroup().orElseThrow();
     Stream.of(volume.group(), volume.name(), other).forEach(draft::claim);
     Size size = withMetadata(volume.size());
-    if (List.of(volume.group(), other).contains(volume.name())) {
+    if (isNamedLikeGroup(volume)) {
       // two layers cannot have one name, so the first server's volume is named by its path
       pair.second().volumes(other).forEach(each -> draft.claim(each.name()));
       String replica = draft.name("r0-disk");

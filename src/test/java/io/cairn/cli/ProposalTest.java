@@ -7,9 +7,11 @@ import io.cairn.app.file.Examples;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
 import io.cairn.contract.Context;
+import io.cairn.contract.Stack;
 import io.cairn.contract.fact.BlockDevices.Medium;
 import io.cairn.diagnostic.ProblemCode;
 import io.cairn.engine.network.NicAddress;
+import io.cairn.engine.rehearsal.RehearsedWorkload;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
@@ -29,6 +31,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +62,29 @@ class ProposalTest {
       servers.add(server("db" + i, i, hardDisks, ssds));
     }
     check("%d-with-%d-and-%d".formatted(count, hardDisks, ssds), servers);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, size: 80%", "3, size: 40%"})
+  void withRoomForRehearsals(int count, String size) {
+    List<Server> servers =
+        IntStream.rangeClosed(1, count).mapToObj(i -> server("db" + i, i, 2, 0)).toList();
+    String text =
+        Proposal.text(
+            servers,
+            new Answers(
+                "db", ReplicationNetwork.among(servers).stream().findFirst(), "/srv/data", true));
+
+    assertThat(text).contains(size).doesNotContain("--rehearse");
+    assertThat(RehearsedWorkload.all(Stack.file(withService(text)).context().cluster())).hasSize(1);
+  }
+
+  @Test
+  void noRehearsalsOnOneServerOrOverACache() {
+    assertThat(Proposal.rehearsalObstacle(List.of(server("db1", 1, 2, 0)))).isPresent();
+    assertThat(Proposal.rehearsalObstacle(List.of(server("db1", 1, 2, 1), server("db2", 2, 2, 1))))
+        .isPresent();
+    assertThat(Proposal.rehearsalObstacle(List.of(rented(1, "vg0"), rented(2, "vg0")))).isEmpty();
   }
 
   @Test
@@ -136,17 +162,21 @@ class ProposalTest {
             ? Optional.empty()
             : ReplicationNetwork.among(servers).stream().findFirst();
     String text =
-        Proposal.text(servers, new Answers(Proposal.clusterName(servers), network, "/srv/data"));
+        Proposal.text(
+            servers, new Answers(Proposal.clusterName(servers), network, "/srv/data", false));
     Golden.check(GOLDEN.resolve(name + ".yaml"), text);
     Golden.check(GOLDEN.resolve(name + ".txt"), Inventory.text(servers));
     isValid(text);
     if (servers.size() > 1) {
-      String withService =
-          text.replaceAll("(?m)^  (r[01]|data|data-?1):(?!.*type: vg).*\n(    .*\n)*", "")
-              .replaceAll("# (db:| +storage:)", "$1");
-      assertThat(withService).contains("\n  db: { type: service");
-      isValid(withService);
+      assertThat(withService(text)).contains("\n  db: { type: service");
+      isValid(withService(text));
     }
+  }
+
+  /** The file after the edit that its comment describes. */
+  private static String withService(String text) {
+    return text.replaceAll("(?m)^  (r[01]|data|data-?1):(?!.*type: vg).*\n(    .*\n)*", "")
+        .replaceAll("# (db:| +storage:)", "$1");
   }
 
   private static void isValid(String text) {

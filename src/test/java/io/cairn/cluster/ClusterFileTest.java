@@ -274,7 +274,8 @@ class ClusterFileTest {
         Optional.empty(),
         Timeouts.UNDECLARED,
         Optional.empty(),
-        ContainerContents.NONE);
+        ContainerContents.NONE,
+        Optional.empty());
   }
 
   private static Layer store() {

@@ -76,7 +76,10 @@ final class ServerHardwareTest {
         Proposal.text(
             servers,
             new Proposal.Answers(
-                "test", ReplicationNetwork.among(servers).stream().findFirst(), "/srv/data"));
+                "test",
+                ReplicationNetwork.among(servers).stream().findFirst(),
+                "/srv/data",
+                false));
     Network network = Stack.file(text).context().cluster().network(new NetworkName("replication"));
     assertThat(servers)
         .map(server -> network.carrierOn(server.name()).text())

@@ -107,7 +107,8 @@ public final class Erp {
         Optional.empty(),
         Timeouts.UNDECLARED,
         Optional.empty(),
-        ContainerContents.NONE);
+        ContainerContents.NONE,
+        Optional.empty());
   }
 
   public static LayerName layer(String name) {

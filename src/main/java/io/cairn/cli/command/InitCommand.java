@@ -53,6 +53,11 @@ public final class InitCommand implements Callable<Integer> {
   private @Nullable String name;
 
   @Option(
+      names = "--rehearse",
+      description = "leave a fifth of the space free, for the snapshots of 'cairn rehearse'")
+  private boolean rehearse;
+
+  @Option(
       names = "--example",
       paramLabel = Examples.NAMES,
       description = "write this example instead")
@@ -75,7 +80,8 @@ public final class InitCommand implements Callable<Integer> {
       return ExitCode.OK;
     }
     Planner.Result planned =
-        new InitCluster(cluster.invocation(), hosts, Optional.ofNullable(name)).run(this::answers);
+        new InitCluster(cluster.invocation(), hosts, Optional.ofNullable(name), rehearse)
+            .run(this::answers);
     System.err.print(FindingText.of(planned.findings(), Terminal.screen()));
     System.out.println("\nWrote " + cluster.file + ".");
     if (planned.isRefused()) {
@@ -99,7 +105,8 @@ public final class InitCommand implements Callable<Integer> {
           choices.networks().size() < 2
               ? defaults.network()
               : Optional.of(chosen(choices.networks(), questions)),
-          questions.ask("Mount point of the data", defaults.mount()));
+          questions.ask("Mount point of the data", defaults.mount()),
+          defaults.rehearse());
     }
   }
 

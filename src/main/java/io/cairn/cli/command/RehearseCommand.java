@@ -12,8 +12,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rehearse",
     description = {
-      "Lets the standby start a copy of a service, as a test.",
-      "The copy runs on a snapshot of the standby's replica, without a network. The service keeps running on the active node.",
+      "Lets the standby start a copy of a workload, as a test.",
+      "The copy runs on a snapshot of the standby's replica, without a network. The workload keeps running on the active node.",
       "Exits with 1 if the copy fails, and with 2 if the rehearsal is inconclusive."
     },
     footer = {"  cairn rehearse db"})
@@ -24,7 +24,8 @@ public final class RehearseCommand implements Callable<Integer> {
       index = "0",
       arity = "0..1",
       paramLabel = "LAYER",
-      description = "the service; by default all that have 'rehearse'")
+      description =
+          "a service, container, Compose application or VM; by default all that have 'rehearse'")
   private Optional<String> layer = Optional.empty();
 
   @Override

@@ -50,7 +50,9 @@ public final class ComposeGrammar {
                       "none",
                       "Any text. After it changes, `apply` pulls all tags again, such as `latest`.",
                       "2026-05-01"),
-                  BackupGrammar.trial())
+                  BackupGrammar.trial(),
+                  RehearsalGrammar.key(
+                      "on the standby, where `cairn-compose-NAME` reaches the copy"))
               .instead("over", ShortFormGrammar.STORAGE),
           new LayerPage(
               "Compose application",
@@ -81,7 +83,8 @@ public final class ComposeGrammar {
                   FieldValues.texts(layer, JOBS),
                   layer.word("revision").map(word -> word.text().strip()),
                   ReadyGrammar.read(layer),
-                  TimeoutGrammar.read(layer)));
+                  TimeoutGrammar.read(layer),
+                  RehearsalGrammar.read(layer)));
 
   private ComposeGrammar() {}
 
@@ -102,7 +105,8 @@ public final class ComposeGrammar {
             app.jobs(),
             app.revision(),
             app.ready(),
-            app.timeouts())
+            app.timeouts(),
+            app.rehearsal())
         : layer;
   }
 }

@@ -104,6 +104,7 @@ public final class ContainerGrammar {
                   LayerGrammar.yields(),
                   BackupGrammar.before("the backup snapshot is taken, inside the container"),
                   BackupGrammar.trial(),
+                  RehearsalGrammar.key("in the copy of the container"),
                   BackupGrammar.ofLayer())
               .later("nodes")
               .instead("over", ShortFormGrammar.STORAGE),
@@ -127,7 +128,8 @@ public final class ContainerGrammar {
         ReadyGrammar.read(layer),
         TimeoutGrammar.read(layer),
         FieldValues.layer(layer, LayerGrammar.YIELDS),
-        contents(layer));
+        contents(layer),
+        RehearsalGrammar.read(layer));
   }
 
   private static ContainerContents contents(Value.Fields layer) {

@@ -133,7 +133,7 @@ final class ServiceGrammar {
                   TimeoutGrammar.start("the unit's own, then 5m"),
                   TimeoutGrammar.stop("the unit's own"),
                   BackupGrammar.trial(),
-                  RehearsalGrammar.KEY,
+                  RehearsalGrammar.key("beside the copy"),
                   LayerGrammar.yields())
               .instead("over", "nodes", ShortFormGrammar.STORAGE),
           new LayerPage(

@@ -116,6 +116,7 @@ final class VmGrammar {
                   TimeoutGrammar.stop("2m"),
                   LayerGrammar.yields(),
                   BackupGrammar.trial(),
+                  RehearsalGrammar.keyWithoutCheck(),
                   BackupGrammar.ofLayer())
               .instead("over", ShortFormGrammar.STORAGE),
           new LayerPage(
@@ -212,7 +213,8 @@ final class VmGrammar {
             .toList(),
         ReadyGrammar.read(layer),
         TimeoutGrammar.read(layer),
-        FieldValues.layer(layer, LayerGrammar.YIELDS));
+        FieldValues.layer(layer, LayerGrammar.YIELDS),
+        RehearsalGrammar.read(layer));
   }
 
   private static Optional<Subnet> address(Value.Fields nic) {

@@ -4,6 +4,7 @@ import io.cairn.contract.Activatable;
 import io.cairn.contract.Context;
 import io.cairn.contract.LayerGuide;
 import io.cairn.contract.LayerState;
+import io.cairn.contract.RehearsalCommands;
 import io.cairn.contract.Requirements;
 import io.cairn.contract.Workload;
 import io.cairn.contract.fact.NodeFacts;
@@ -22,6 +23,8 @@ import io.cairn.graph.ComposeProject;
 import io.cairn.graph.FirewallPorts;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.NodeName;
+import io.cairn.graph.policy.Rehearsal;
+import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -222,5 +225,16 @@ public record ComposeEngine(UpdateSnapshot.Source snapshots)
     return context.cluster().lowerLayers(layer).stream().anyMatch(Application.class::isInstance)
         ? Optional.empty()
         : Optional.of(filesOf(layer, context.cluster()).call("trial") + " " + copy);
+  }
+
+  @Override
+  public Optional<RehearsalCommands> rehearsal(
+      Layer layer, String copy, NodeName node, Context context) {
+    ComposeFiles files = filesOf(layer, context.cluster());
+    String check = files.layer().rehearsal().flatMap(Rehearsal::check).orElse("true");
+    return Optional.of(
+        new RehearsalCommands(
+            String.join(" ", files.call("rehearse"), copy, Shell.quote(check)),
+            files.call("kill_copy")));
   }
 }

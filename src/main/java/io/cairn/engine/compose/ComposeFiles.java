@@ -103,6 +103,7 @@ record ComposeFiles(ComposeApp layer, Cluster cluster) {
             .withShell("isolation", Shell.join(ISOLATION))
             .withShell("above", units(cluster.upFrom(layer)))
             .withShell("daemon", part("daemon.sh").text())
+            .withShell("copy", part("copy.sh").text())
             .withShell("versions", part("versions.sh").with("queries", queries).text())
             .text();
     return new ManagedFile(

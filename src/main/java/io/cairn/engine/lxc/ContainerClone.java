@@ -29,7 +29,8 @@ public record ContainerClone(Lxc origin, Lxc copy) {
                     origin.ready(),
                     origin.timeouts(),
                     origin.yields(),
-                    ContainerContents.NONE)))
+                    ContainerContents.NONE,
+                    Optional.empty())))
         : Optional.empty();
   }
 

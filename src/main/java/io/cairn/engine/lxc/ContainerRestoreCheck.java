@@ -1,19 +1,22 @@
 package io.cairn.engine.lxc;
 
+import io.cairn.contract.RehearsalCommands;
 import io.cairn.contract.RestoreCheck;
 import io.cairn.contract.fact.NodeFacts;
 import io.cairn.contract.readiness.ReadinessProbe;
 import io.cairn.contract.step.ManagedFile;
 import io.cairn.contract.step.Step;
+import io.cairn.contract.timeout.TimeLimits;
 import io.cairn.graph.Lxc;
 import io.cairn.graph.name.NodeName;
+import io.cairn.graph.policy.Rehearsal;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 import java.util.Optional;
 
 /**
- * The restore test of containers: a script on the nodes that starts a restored instance next to the
- * container itself. The instance has no network, so it disturbs nothing.
+ * The restore test and the rehearsal of containers: a script on the nodes that starts a copy. The
+ * copy has no network, so it disturbs nothing.
  */
 final class ContainerRestoreCheck {
   static final String PATH = "/usr/local/lib/cairn/container-trial.sh";
@@ -44,6 +47,21 @@ final class ContainerRestoreCheck {
                 .ready()
                 .map(ready -> " " + Shell.quote(ReadinessProbe.inContainer(ready)))
                 .orElse(""));
+  }
+
+  /** The copy has another name, or the real container could not get its usual control group. */
+  static RehearsalCommands rehearse(Lxc layer, String copy) {
+    String name = "rehearsal-" + layer.name();
+    return new RehearsalCommands(
+        "sh %s %s %s %s %s %d"
+            .formatted(
+                PATH,
+                name,
+                copy,
+                Shell.quote(layer.ready().map(ReadinessProbe::inContainer).orElse("true")),
+                Shell.quote(layer.rehearsal().flatMap(Rehearsal::check).orElse("true")),
+                TimeLimits.of(layer).firstAnswer()),
+        "lxc-stop --kill --lxcpath=/run/cairn/trial --name=" + name);
   }
 
   // Below /run the restored container's root can reach its files, which are kept in a directory

@@ -5,6 +5,7 @@ import io.cairn.contract.Context;
 import io.cairn.contract.GuestEngine;
 import io.cairn.contract.LayerGuide;
 import io.cairn.contract.LayerState;
+import io.cairn.contract.RehearsalCommands;
 import io.cairn.contract.Requirements;
 import io.cairn.contract.Workload;
 import io.cairn.contract.fact.Probe;
@@ -110,9 +111,10 @@ public final class LxcEngine implements Activatable, Workload, GuestEngine, Moni
     return List.copyOf(steps);
   }
 
-  /** Whether containers on that node are backed up and restore-tested. */
+  /** Whether containers on that node are restore-tested or rehearsed. */
   static boolean hasTrials(Cluster cluster, NodeName node) {
-    return cluster.backup().isPresent() && !LxcProbes.on(cluster, node).isEmpty();
+    return LxcProbes.on(cluster, node).stream()
+        .anyMatch(layer -> cluster.backup().isPresent() || layer.rehearsal().isPresent());
   }
 
   private static Optional<Step> allot(List<String> files, IdRange ids, NodeName node) {
@@ -161,10 +163,15 @@ public final class LxcEngine implements Activatable, Workload, GuestEngine, Moni
 
   @Override
   public Optional<String> restoreCheck(Layer layer, String copy, Context context) {
-    return Optional.of(
-        ContainerRestoreCheck.run(
-            container(layer),
-            copy + Shell.quote(ContainerPaths.of(container(layer), context.cluster()).home())));
+    return files(layer, context)
+        .map(home -> ContainerRestoreCheck.run(container(layer), copy + Shell.quote(home)));
+  }
+
+  @Override
+  public Optional<RehearsalCommands> rehearsal(
+      Layer layer, String copy, NodeName node, Context context) {
+    return files(layer, context)
+        .map(home -> ContainerRestoreCheck.rehearse(container(layer), copy + Shell.quote(home)));
   }
 
   @Override

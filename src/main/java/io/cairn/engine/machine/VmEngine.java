@@ -8,6 +8,7 @@ import io.cairn.contract.LayerGuide;
 import io.cairn.contract.LayerState;
 import io.cairn.contract.Quiescable;
 import io.cairn.contract.QuiesceHooks;
+import io.cairn.contract.RehearsalCommands;
 import io.cairn.contract.Requirements;
 import io.cairn.contract.Workload;
 import io.cairn.contract.fact.NodeFacts;
@@ -195,6 +196,13 @@ public final class VmEngine
   @Override
   public Optional<String> restoreCheck(Layer layer, String copy, Context context) {
     return VmRestoreCheck.run(machine(layer), copy, files(layer, context));
+  }
+
+  /** QEMU ends with the script that has started it. */
+  @Override
+  public Optional<RehearsalCommands> rehearsal(
+      Layer layer, String copy, NodeName node, Context context) {
+    return restoreCheck(layer, copy, context).map(start -> new RehearsalCommands(start, "true"));
   }
 
   @Override

@@ -14,8 +14,7 @@ import io.cairn.shell.Shell;
 import java.util.Optional;
 
 /**
- * The script on the nodes that boots a restored copy of a VM's disk beside the VM itself, as its
- * restore test.
+ * The script on the nodes that boots a copy of a VM's disk, as its restore test or its rehearsal.
  */
 final class VmRestoreCheck {
   private static final String PATH = "/usr/local/lib/cairn/machine-trial.sh";
@@ -28,8 +27,9 @@ final class VmRestoreCheck {
   }
 
   static boolean isOn(NodeName node, Cluster cluster) {
-    return cluster.backup().isPresent()
-        && VmProbes.only(cluster.bottomUpOn(node)).stream().anyMatch(VmRestoreCheck::isOf);
+    return VmProbes.only(cluster.bottomUpOn(node)).stream()
+        .filter(VmRestoreCheck::isOf)
+        .anyMatch(layer -> cluster.backup().isPresent() || layer.rehearsal().isPresent());
   }
 
   static ManagedFile file() {

@@ -12,9 +12,8 @@ import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Service;
+import io.cairn.graph.Timed;
 import io.cairn.graph.name.NodeName;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -27,7 +26,7 @@ public final class RehearsalEngine implements Alerting, Measured {
 
   @Override
   public List<Probe> probes(Cluster cluster, NodeName node) {
-    return RehearsedService.on(node, cluster)
+    return RehearsedWorkload.on(node, cluster)
         .map(RehearsalFiles::new)
         .flatMap(
             files ->
@@ -43,7 +42,7 @@ public final class RehearsalEngine implements Alerting, Measured {
   }
 
   private static List<Step> plan(NodeName node, Context context) {
-    List<RehearsedService> declared = RehearsedService.on(node, context.cluster()).toList();
+    List<RehearsedWorkload> declared = RehearsedWorkload.on(node, context.cluster()).toList();
     return Stream.concat(
             context.facts(node).stream()
                 .flatMap(facts -> LayerScripts.REHEARSAL.on(facts).stream())
@@ -73,47 +72,34 @@ public final class RehearsalEngine implements Alerting, Measured {
     return context.cluster().nodes().keySet().stream()
         .flatMap(
             node ->
-                RehearsedService.on(node, context.cluster())
+                RehearsedWorkload.on(node, context.cluster())
                     .flatMap(each -> RehearsalReport.of(each, node, context).stream()));
   }
 
   @Override
   public List<Finding> check(Cluster cluster) {
-    return RehearsedService.declared(cluster)
+    return RehearsedWorkload.declared(cluster)
         .flatMap(
             layer ->
-                RehearsedService.lack(layer, cluster).map(it -> unsupported(layer, it)).stream())
+                new RehearsalRequirements(layer, cluster)
+                    .unmet().map(it -> unsupported(layer, it)).stream())
         .toList();
   }
 
-  private static Finding unsupported(Service layer, String wanted) {
+  private static Finding unsupported(Timed layer, String wanted) {
     return Finding.error(Code.REHEARSAL_UNSUPPORTED)
         .at(Location.of(layer.name()))
-        .saw("'rehearse' for a service with other layers below it", wanted)
+        .saw("'rehearse' for other layers than a rehearsal supports", wanted)
         .because(
             "The standby needs a snapshot of its replica that it can mount beside the real one.",
             "Remove 'rehearse', and test the standby with 'cairn move' or 'cairn drill'.");
   }
 
-  /** The alert leaves out the service's log, which may contain data. */
   @Override
   public List<Alert> alerts(NodeName node, Cluster cluster) {
-    return RehearsedService.on(node, cluster)
-        .map(RehearsalFiles::new)
-        .map(
-            files ->
-                new Alert(
-                    files.service().name(),
-                    "warning",
-                    new Notice(
-                        "rehearsal-failed",
-                        "A copy of " + files.service().name() + " has failed on " + node),
-                    new Notice(
-                        "rehearsal-passed",
-                        files.service().name() + " works on " + node + " again"),
-                    "[ ! -e %s.failed ] || systemctl --quiet is-active %s || echo 'The service would probably fail there after a failover.'"
-                        .formatted(files.records(), files.primaryUnit(cluster)),
-                    Duration.ZERO))
+    return RehearsedWorkload.on(node, cluster)
+        .map(each -> new RehearsalAlerts(new RehearsalFiles(each), node, cluster))
+        .flatMap(alerts -> Stream.of(alerts.failed(), alerts.overdue()))
         .toList();
   }
 }

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The facts that one node reported about the rehearsals of one service. */
+/** The facts that one node reported about the rehearsals of one workload. */
 record RehearsalFacts(List<String> lines) {
   RehearsalFacts {
     lines = List.copyOf(lines);
@@ -23,7 +23,7 @@ record RehearsalFacts(List<String> lines) {
 
   static Probe probe(RehearsalFiles files) {
     return new Probe(
-            name(files.service().name()),
+            name(files.workload().name()),
             """
             for unit in %1$s; do
               for link in /etc/systemd/system/*.wants/"$unit"; do [ ! -L "$link" ] || echo "enabled $unit"; done
@@ -81,6 +81,11 @@ record RehearsalFacts(List<String> lines) {
   /** Present if the last rehearsal had no verdict. */
   Optional<Entry> inconclusive() {
     return entry("inconclusive").filter(_ -> !isRunning());
+  }
+
+  /** The scheduled rehearsals since the last verdict. */
+  long missed() {
+    return values("missed").stream().findFirst().flatMap(RehearsalFacts::number).orElse(0L);
   }
 
   private Optional<Entry> entry(String kind) {

@@ -2,11 +2,13 @@ package io.cairn.engine.rehearsal;
 
 import io.cairn.contract.Context;
 import io.cairn.contract.LayerScripts;
+import io.cairn.contract.RehearsalCommands;
 import io.cairn.contract.Workload;
 import io.cairn.contract.fact.AdminState;
 import io.cairn.contract.step.Locks;
 import io.cairn.contract.step.ManagedFile;
 import io.cairn.contract.systemd.Units;
+import io.cairn.contract.timeout.TimeLimits;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystem;
 import io.cairn.graph.name.NodeName;
@@ -18,27 +20,27 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The script and the units that rehearse one service. */
-record RehearsalFiles(RehearsedService service) {
+/** The script and the units that rehearse one workload. */
+record RehearsalFiles(RehearsedWorkload workload) {
   String script() {
-    return LayerScripts.REHEARSAL.path(service.name());
+    return LayerScripts.REHEARSAL.path(workload.name());
   }
 
   /** The prefix of the script's records. */
   String records() {
-    return "/var/lib/cairn/rehearsal/" + service.name();
+    return "/var/lib/cairn/rehearsal/" + workload.name();
   }
 
   String job() {
-    return "cairn-rehearse-" + service.name() + ".service";
+    return "cairn-rehearse-" + workload.name() + ".service";
   }
 
   String timer() {
-    return "cairn-rehearse-" + service.name() + ".timer";
+    return "cairn-rehearse-" + workload.name() + ".timer";
   }
 
   String cleanup() {
-    return "cairn-rehearsal-cleanup-" + service.name() + ".service";
+    return "cairn-rehearsal-cleanup-" + workload.name() + ".service";
   }
 
   List<String> units() {
@@ -46,7 +48,7 @@ record RehearsalFiles(RehearsedService service) {
   }
 
   BackupSchedule schedule() {
-    return service.layer().rehearsal().orElseThrow().every();
+    return workload.layer().rehearsal().orElseThrow().every();
   }
 
   /** The units that start at boot. */
@@ -55,7 +57,7 @@ record RehearsalFiles(RehearsedService service) {
   }
 
   String primaryUnit(Cluster cluster) {
-    return Units.active(service.resource(), cluster).orElseThrow();
+    return Units.active(workload.resource(), cluster).orElseThrow();
   }
 
   List<ManagedFile> all(NodeName node, Context context) {
@@ -69,24 +71,28 @@ record RehearsalFiles(RehearsedService service) {
 
   private String scriptText(NodeName node, Context context) {
     Cluster cluster = context.cluster();
+    RehearsalCommands commands =
+        context
+            .engines()
+            .of(workload.layer(), Workload.class)
+            .flatMap(engine -> engine.rehearsal(workload.layer(), "\"$copy\"", node, context))
+            .orElseThrow();
+    TimeLimits limits = TimeLimits.of(workload.layer());
     return Script.resource(RehearsalFiles.class, "rehearsal.sh")
-        .with("layer", service.name())
-        .with("resource", service.resource().name())
+        .with("layer", workload.name())
+        .with("resource", workload.resource().name())
         .with("records", records())
         .with("lock", Locks.NODE)
-        .with("stateMarker", AdminState.MARKERS + service.name())
+        .with("stateMarker", AdminState.MARKERS + workload.name())
         .with("primaryUnit", primaryUnit(cluster))
-        .with("mountPoint", service.files().mount())
-        .with("type", service.files().type())
-        .with("options", options(service.files()))
+        .with("mountPoint", workload.files().map(FileSystem::mount).orElse(""))
+        .with("type", workload.files().map(FileSystem::type).orElse(""))
+        .with("options", workload.files().map(RehearsalFiles::options).orElse(""))
+        // longer than the waits of any engine's own script
+        .with("limit", limits.start() + 3 * limits.firstAnswer())
         .withShell("units", Shell.join(units()))
-        .withShell(
-            "start",
-            context
-                .engines()
-                .of(service.layer(), Workload.class)
-                .flatMap(engine -> engine.rehearsal(service.layer(), "\"$copy\"", node, cluster))
-                .orElseThrow())
+        .withShell("start", commands.start())
+        .withShell("kill", commands.kill())
         .text();
   }
 
@@ -115,7 +121,7 @@ record RehearsalFiles(RehearsedService service) {
         KillMode=mixed
         TimeoutStopSec=5min
         """
-        .formatted(service.name(), Units.resourceUp(service.resource().name()), script());
+        .formatted(workload.name(), Units.resourceUp(workload.resource().name()), script());
   }
 
   private String cleanupText() {
@@ -136,7 +142,7 @@ record RehearsalFiles(RehearsedService service) {
         WantedBy=multi-user.target
         """
         .formatted(
-            service.name(), Units.resourceUp(service.resource().name()), script(), records());
+            workload.name(), Units.resourceUp(workload.resource().name()), script(), records());
   }
 
   private String timerText() {
@@ -150,7 +156,7 @@ record RehearsalFiles(RehearsedService service) {
         WantedBy=timers.target
         """
         .formatted(
-            service.name(),
+            workload.name(),
             schedule().events().stream()
                 .map(event -> "OnCalendar=" + event + "\n")
                 .collect(Collectors.joining()));

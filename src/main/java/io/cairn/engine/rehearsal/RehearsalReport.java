@@ -15,16 +15,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the rehearsals of one service have shown on one node. */
+/** What the rehearsals of one workload have shown on one node. */
 public final class RehearsalReport {
-  private final RehearsedService service;
+  /** After so many scheduled rehearsals without a verdict, the cause is not a passing one. */
+  static final int OVERDUE = 3;
+
+  private final RehearsedWorkload workload;
   private final NodeName node;
   private final RehearsalFacts seen;
   private final boolean isStandby;
 
   private RehearsalReport(
-      RehearsedService service, NodeName node, RehearsalFacts seen, boolean isStandby) {
-    this.service = service;
+      RehearsedWorkload workload, NodeName node, RehearsalFacts seen, boolean isStandby) {
+    this.workload = workload;
     this.node = node;
     this.seen = seen;
     this.isStandby = isStandby;
@@ -32,13 +35,14 @@ public final class RehearsalReport {
 
   /** Empty if the node has not answered. */
   public static Optional<RehearsalReport> of(
-      RehearsedService service, NodeName node, Context context) {
+      RehearsedWorkload workload, NodeName node, Context context) {
     return context
         .facts(node)
-        .map(facts -> RehearsalFacts.of(service.name(), facts))
+        .map(facts -> RehearsalFacts.of(workload.name(), facts))
         .map(
             seen ->
-                new RehearsalReport(service, node, seen, service.standbys(context).contains(node)));
+                new RehearsalReport(
+                    workload, node, seen, workload.standbys(context).contains(node)));
   }
 
   /** Whether the last rehearsal has ended with a verdict. */
@@ -52,11 +56,22 @@ public final class RehearsalReport {
     return seen.failed().isPresent();
   }
 
+  /** Whether the last rehearsal has passed, with the packages that the node has now. */
+  public boolean isCurrent() {
+    return seen.passed().isPresent() && !hasFailed() && !seen.hasNewerPackages();
+  }
+
+  private boolean isOverdue() {
+    return isStandby && seen.missed() >= OVERDUE;
+  }
+
   /** On the active node only a leftover snapshot counts. */
   public List<Finding> findings() {
     return Stream.of(
             seen.failed().filter(_ -> isStandby).map(this::failure),
-            seen.inconclusive().filter(_ -> isStandby).map(this::inconclusive),
+            isOverdue()
+                ? Optional.of(overdue())
+                : seen.inconclusive().filter(_ -> isStandby).map(this::inconclusive),
             seen.leftSnapshot().map(this::leftOver))
         .flatMap(Optional::stream)
         .toList();
@@ -70,6 +85,7 @@ public final class RehearsalReport {
             .or(() -> seen.passed().map(this::pass))
             .orElse("no copy has started yet");
     return last
+        + (isOverdue() ? "; the last %d were inconclusive".formatted(seen.missed()) : "")
         + (seen.isRunning() ? "; a rehearsal is running" : "")
         + seen.leftSnapshot().map(_ -> "; its snapshot is left over").orElse("");
   }
@@ -115,8 +131,8 @@ public final class RehearsalReport {
             Printable.text(String.join("\n", failed.text())),
             "a copy that starts, and passes its checks")
         .because(
-            "After a failover, the service would probably fail on this node in the same way.",
-            "Give the node what the service lacks. Then: cairn rehearse " + name());
+            "After a failover, the layer would probably fail on this node in the same way.",
+            "Give the node what the layer lacks. Then: cairn rehearse " + name());
   }
 
   private Finding inconclusive(RehearsalFacts.Entry last) {
@@ -126,16 +142,32 @@ public final class RehearsalReport {
         .because("It says nothing about a takeover.", "cairn rehearse " + name());
   }
 
+  private Finding overdue() {
+    return Finding.warning(Code.REHEARSAL_OVERDUE)
+        .at(Location.on(node, name()))
+        .saw(
+            "%d scheduled rehearsals in a row were inconclusive%s"
+                .formatted(
+                    seen.missed(),
+                    seen.inconclusive()
+                        .map(last -> ": " + Printable.text(String.join("\n", last.text())))
+                        .orElse("")),
+            "a verdict")
+        .because(
+            "Nothing shows that this node could take over.",
+            "Remove the cause, or choose another time in 'every'. Then: cairn rehearse " + name());
+  }
+
   private Finding leftOver(String snapshot) {
     return Finding.warning(Code.REHEARSAL_SNAPSHOT_LEFT)
         .at(Location.on(node, name()))
         .saw(Printable.line(snapshot), "no snapshot between rehearsals")
         .because(
             "It takes space, slows the replica's writes, and keeps the volume from growing.",
-            "On " + node + ":\n  sh " + new RehearsalFiles(service).script() + " clean");
+            "On " + node + ":\n  sh " + new RehearsalFiles(workload).script() + " clean");
   }
 
   private LayerName name() {
-    return service.name();
+    return workload.name();
   }
 }

@@ -7,6 +7,7 @@ import io.cairn.contract.FailbackCheck;
 import io.cairn.contract.LayerGuide;
 import io.cairn.contract.LayerState;
 import io.cairn.contract.NodeLifecycle;
+import io.cairn.contract.RehearsalCommands;
 import io.cairn.contract.Requirements;
 import io.cairn.contract.Workload;
 import io.cairn.contract.fact.NodeFacts;
@@ -185,8 +186,9 @@ public final class ServiceEngine
   }
 
   @Override
-  public Optional<String> rehearsal(Layer layer, String copy, NodeName node, Cluster cluster) {
-    return Optional.of(ServiceRestoreCheck.rehearse(service(layer), copy, node, cluster));
+  public Optional<RehearsalCommands> rehearsal(
+      Layer layer, String copy, NodeName node, Context context) {
+    return Optional.of(ServiceRestoreCheck.rehearse(service(layer), copy, node, context.cluster()));
   }
 
   /** The port in {@code ready} is the one that clients use. */

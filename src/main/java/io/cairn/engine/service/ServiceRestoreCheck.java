@@ -1,5 +1,6 @@
 package io.cairn.engine.service;
 
+import io.cairn.contract.RehearsalCommands;
 import io.cairn.contract.RestoreCheck;
 import io.cairn.contract.fact.NodeFacts;
 import io.cairn.contract.readiness.ReadinessProbe;
@@ -62,8 +63,14 @@ final class ServiceRestoreCheck {
         : Optional.empty();
   }
 
-  /** See {@link io.cairn.contract.Workload#rehearsal}. */
-  static String rehearse(Service layer, String copy, NodeName node, Cluster cluster) {
+  /** The container has a scope of its own (systemd-nspawn(1), --keep-unit). */
+  static RehearsalCommands rehearse(Service layer, String copy, NodeName node, Cluster cluster) {
+    return new RehearsalCommands(
+        startOnStandby(layer, copy, node, cluster),
+        "systemctl kill --signal=KILL -- \"cairn-trial-$pid.scope\"");
+  }
+
+  private static String startOnStandby(Service layer, String copy, NodeName node, Cluster cluster) {
     TimeLimits limits = TimeLimits.of(layer);
     return String.join(
         " ",

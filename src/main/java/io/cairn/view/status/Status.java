@@ -86,15 +86,20 @@ public record Status(
         Planner.findings(context));
   }
 
-  /** The status in which a standby is healthy if only its turn in a rolling upgrade is missing. */
+  /**
+   * The status in which a standby is healthy if only its turn in a rolling upgrade is missing.
+   * Earlier rehearsals do not count: the upgrade may be their repair, and runs its own.
+   */
   public Status duringUpgrade() {
     return new Status(
         cluster,
         selection,
         observed,
         layers.stream().map(Status::duringUpgrade).toList(),
-        aspects,
-        againstUpgrade(findings));
+        aspects.stream().filter(aspect -> !aspect.isRehearsal()).toList(),
+        againstUpgrade(findings).stream()
+            .filter(it -> !it.is(Code.REHEARSAL_FAILED) && !it.is(Code.REHEARSAL_OVERDUE))
+            .toList());
   }
 
   private static List<Finding> againstUpgrade(List<Finding> findings) {

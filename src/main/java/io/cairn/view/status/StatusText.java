@@ -89,7 +89,7 @@ public final class StatusText {
   private List<String> rehearsals() {
     List<String> lines =
         status.aspects().stream()
-            .filter(it -> it.aspect().startsWith(NodeState.REHEARSAL) && it.health() == Health.OK)
+            .filter(it -> it.isRehearsal() && it.health() == Health.OK)
             .map(it -> "%s on %s: %s".formatted(it.aspect(), it.node(), it.detail()))
             .flatMap(text -> Prose.wrap(text, screen.width()).stream())
             .toList();

@@ -19,7 +19,8 @@ record NodesPanel(List<Row> nodes) {
    * One node.
    *
    * @param answered the time of its answer in milliseconds since the epoch; empty without one
-   * @param problems its aspects that are not healthy, or the reason why it does not answer
+   * @param details its rehearsals and its aspects that are not healthy, or the reason why it does
+   *     not answer
    */
   record Row(
       String name,
@@ -27,7 +28,7 @@ record NodesPanel(List<Row> nodes) {
       boolean isWitness,
       Badge state,
       String answered,
-      List<String> problems) {}
+      List<String> details) {}
 
   static NodesPanel of(Status status, Instant asked) {
     Map<NodeName, List<NodeState>> aspects =
@@ -35,12 +36,12 @@ record NodesPanel(List<Row> nodes) {
     Map<NodeName, String> unreachable = status.observed().unreachable();
     List<Row> rows = new ArrayList<>();
     for (Node node : status.cluster().nodes().values()) {
-      List<NodeState> affected =
+      List<NodeState> shown =
           aspects.getOrDefault(node.name(), List.of()).stream()
-              .filter(aspect -> aspect.health() != Health.OK)
+              .filter(aspect -> aspect.health() != Health.OK || aspect.isRehearsal())
               .toList();
       Health worst =
-          affected.stream().map(NodeState::health).max(Comparator.naturalOrder()).orElse(Health.OK);
+          shown.stream().map(NodeState::health).max(Comparator.naturalOrder()).orElse(Health.OK);
       String silence = unreachable.get(node.name());
       rows.add(
           new Row(
@@ -50,9 +51,7 @@ record NodesPanel(List<Row> nodes) {
               silence == null ? Badge.of(worst) : withoutAnswer(status, node.name()),
               silence == null ? String.valueOf(asked.toEpochMilli()) : "",
               silence == null
-                  ? affected.stream()
-                      .map(aspect -> aspect.aspect() + ": " + aspect.detail())
-                      .toList()
+                  ? shown.stream().map(aspect -> aspect.aspect() + ": " + aspect.detail()).toList()
                   : List.of(Printable.text(silence))));
     }
     return new NodesPanel(rows);

@@ -134,6 +134,7 @@ stop_unit() {
 }
 restart() { resume_above_at_exit; stop_unit; start; }
 @daemon@
+@copy@
 @versions@
 [ $# != 0 ] || fail "usage: ${0##*/} compose|docker ARGUMENT..."
 declare -F -- "$1" > /dev/null || fail "unknown command; try: ${0##*/} compose $*"

@@ -136,23 +136,3 @@ start_containers() {
   done
   sync --file-system -- "$root"
 }
-
-# The restore test. The containers know their files by path, so the copy is mounted over the file system, in this unit only.
-trial() { # COPY
-  local trial=cairn-trial-$name.service
-  [ -e "$1$root/current" ] || fail "the backup has no version of $name"
-  [ ! -s "$1$root/current/outside" ] || fail "a copy of $name could write to $(head -n 1 "$1$root/current/outside"): turn its restore test off"
-  # shellcheck disable=SC2064
-  trap "systemctl stop -- $trial 2> /dev/null || :" EXIT
-  systemd-run --quiet --wait --pipe --collect --unit="$trial" "${isolation[@]/#/--property=}" --property="RequiresMountsFor=$mount" \
-    --property="RuntimeDirectory=${run#/run/}_trial" --property=RuntimeMaxSec=1h --setenv="CAIRN_RESTORED_COPY=$(stat --format=%d:%i -- "$1$mount")" "$0" serve_copy
-}
-serve_copy() {
-  # the backup script's own path to the copy exists only in its mount namespace
-  mount --bind "$mount/.cairn/trial$mount" "$mount"
-  [ "$(stat --format=%d:%i -- "$mount")" = "$CAIRN_RESTORED_COPY" ] || fail 'the restored copy was not found'
-  open_project
-  start_daemon 2> /dev/null
-  MAINPID=$daemon start_containers
-  await_healthy
-}

@@ -9,8 +9,10 @@ def images: services_by_build[]
 def services:
   [.services[].depends_on // {} | to_entries[] | select(.value.condition == "service_completed_successfully").key] as $jobs
   | .services | to_entries[] | "\(.key) \(.value | count) \(if .key | IN($jobs[]) then "job" else "server" end)";
+# A read-only mount does not keep a container from connecting to a socket in it.
+def is_harmless: is_socket or (.read_only and (.source | test("^(/var)?/run(/|$)|[.]sock$") | not));
 def outside:
-  (.services[].volumes[]? | select(.type == "bind" and (.read_only or is_socket | not)).source
+  (.services[].volumes[]? | select(.type == "bind" and (is_harmless | not)).source
     | select((. + "/" | startswith($mount + "/")) or IN("/etc/localtime", "/etc/timezone") | not)),
   (.volumes[]? | select(.driver_opts and .driver_opts.type != "tmpfs") | "the volume \(.name)"),
   (.services[] | select(.privileged or .devices) | "the devices of the node");

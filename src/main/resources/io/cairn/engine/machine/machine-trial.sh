@@ -1,4 +1,4 @@
-## The restore test of a KVM guest; installed on the nodes.
+## The restore test and the rehearsal of a KVM guest; installed on the nodes.
 ## It does not use libvirt, because this QEMU has to end with the backup's unit when the layer moves. QEMU gets the disk
 ## as an open file, because its user may not enter the directory. wr_bytes counts the guest's writes, not QEMU's own to a
 ## qcow2 (QEMU's QMP reference, BlockDeviceStats). For the video device see DomainXml.VIDEO.
@@ -7,7 +7,8 @@
 set -eu
 export LC_ALL=C
 name=$1 disk=$2 format=$3 memory=$4
-[ -f "$disk" ] && [ ! -L "$disk" ] || { echo "the backup has no disk of $name" >&2; exit 1; }
+# a disk file in a copied file system must not lead to a device of this node
+{ [ -f "$disk" ] || { [ "$format" = raw ] && [ -b "$disk" ]; }; } && [ ! -L "$disk" ] || { echo "the copy has no disk of $name" >&2; exit 1; }
 # with a read-only variable store, OVMF itself would write to the disk (edk2, OvmfPkg/Library/NvVarsFileLib)
 set -- ${5:+-drive "if=pflash,format=raw,readonly=on,file=$5" -drive "if=pflash,format=raw,snapshot=on,file=$6"}
 # leave memory for the production workloads
@@ -31,10 +32,10 @@ until grep -q -s '^virtio0: .* wr_bytes=[1-9]' "$run/said"; do
   kill -0 "$qemu" 2> /dev/null || {
     qemu=
     tail -n 2 "$run/log" >&2
-    echo "$name does not start from its backup" >&2
+    echo "the copy of $name does not start" >&2
     exit 1
   }
-  [ $waited -lt 150 ] || { echo "$name, started from its backup, has not written to its disk in five minutes; if it waits for input, set try-backup: false" >&2; exit 1; }
+  [ $waited -lt 150 ] || { echo "the copy of $name has not written to its disk in five minutes; if it waits for input, it needs try-backup: false, and no rehearse" >&2; exit 1; }
   echo 'info blockstats' >&5
   waited=$((waited + 1)); sleep 2
 done

@@ -2,6 +2,7 @@
 # sh LAYER.sh run|clean|report|remove
 # Starts the layer on a snapshot of the standby's replica, in isolation. It gives way to everything else on the node.
 # A record begins with a line for its time. Of the records "passed", "failed" and "inconclusive", each outranks those before it.
+# The file "missed" counts the scheduled rehearsals since the last verdict.
 set -u
 export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LVM_SUPPRESS_FD_WARNINGS=1
 layer=@layer@ resource=@resource@ records=@records@ lock=@lock@
@@ -77,9 +78,12 @@ END
 
 # In a mount namespace of its own.
 start_copy() {
-  copy=$run.copy
-  mkdir -p -- "$copy"@mountPoint@
-  mount -t @type@ -o @options@ -- "/dev/$(cat "$marker")" "$copy"@mountPoint@ || exit 1
+  copy=$(readlink -f -- "/dev/$(cat "$marker")") mount=@mountPoint@
+  if [ -n "$mount" ]; then
+    mkdir -p -- "$run.copy$mount"
+    mount -t @type@ -o @options@ -- "$copy" "$run.copy$mount" || exit 1
+    copy=$run.copy
+  fi
   exec @start@
 }
 
@@ -87,30 +91,31 @@ oom_kills() { grep '^oom_kill ' /proc/vmstat; }
 
 # Sets $verdict and $why.
 try_copy() {
-  kills=$(oom_kills)
+  kills=$(oom_kills) begun=$(date +%s) waited=0
   setsid unshare --mount --propagation slave -- sh "$0" copy > "$run.out" 2>&1 < /dev/null 8>&- 9>&- &
   trial=$!
   echo $trial > "$run.pid"
   while kill -0 $trial 2> /dev/null; do
     is_undisturbed || { kill -TERM -$trial; return; }
-    sleep 1
+    [ $waited -lt @limit@ ] || { kill -TERM -$trial; why="the copy was still starting, or being checked, after $waited s"; return; }
+    waited=$((waited + 1)); sleep 1
   done
   wait $trial
-  status=$?
+  status=$? took=$(($(date +%s) - begun))
   is_undisturbed || return
   # "I" is an invalid snapshot (lvs(8), lv_attr)
   if lvm_run lvs --noheadings --options lv_attr -- "$snapshot" | grep -q '^ *....I'; then why='the snapshot overflowed'; return; fi
   why=$(tail -n 20 "$run.out" | cut -c 1-300)
   case $status in
-    0) verdict=passed ;;
+    0) verdict=passed why=${why:-$took} ;;
     75) ;;
     *) if [ "$kills" = "$(oom_kills)" ]; then verdict=failed; else why='the copy ran out of memory'; fi ;;
   esac
 }
 
 clean() {
-  # the container has a scope of its own (systemd-nspawn(1), --keep-unit)
-  [ ! -e "$run.pid" ] || systemctl kill --signal=KILL -- "cairn-trial-$(cat "$run.pid").scope" 2> /dev/null
+  # shellcheck disable=SC2034 # for some engines
+  [ ! -e "$run.pid" ] || { read -r pid < "$run.pid"; @kill@; } > /dev/null 2>&1 8>&- 9>&-
   rm -f -- "$run.pid" "$run.out"
   [ -e "$marker" ] || return 0
   read -r snapshot < "$marker"
@@ -132,22 +137,29 @@ attempt() {
 rehearse() {
   trap 'stopped=yes' TERM
   # $TRIGGER_UNIT is unset for a start by hand (systemd.exec(5))
-  [ -z "${TRIGGER_UNIT-}" ] || ! systemctl --quiet is-active -- @primaryUnit@ || return 0
+  scheduled=${TRIGGER_UNIT:+yes}
+  if [ -n "$scheduled" ] && { [ -e @stateMarker@ ] || systemctl --quiet is-active -- @primaryUnit@; }; then
+    rm -f -- "$records.missed"
+    return
+  fi
   record inconclusive 'it was interrupted' || return
   # one at a time, or each would count on the same memory and space
   exec 9> "${lock%/*}/rehearsal"
-  flock 9 || return
+  until flock --wait 2 9; do [ -z "$stopped" ] || return 0; done
   attempt
   # nobody watches a scheduled rehearsal, so a failure is confirmed before it alerts
-  [ "$verdict${TRIGGER_UNIT:+ scheduled}" != 'failed scheduled' ] || attempt
+  [ "$verdict:$scheduled" != failed:yes ] || attempt
   printf '%s: %s\n' "$verdict" "$why"
   record "$verdict" "$why" || return
-  [ $verdict = inconclusive ] || rm -f -- "$records.inconclusive"
-  [ $verdict != passed ] || rm -f -- "$records.failed"
+  case $verdict:$scheduled in
+    passed:*) rm -f -- "$records.inconclusive" "$records.missed" "$records.failed" ;;
+    failed:*) rm -f -- "$records.inconclusive" "$records.missed" ;;
+    *:yes) missed=$(cat "$records.missed" 2> /dev/null); write "$records.missed" $((${missed:-0} + 1)) ;;
+  esac
 }
 
 report() {
-  for kind in passed failed inconclusive; do [ ! -e "$records.$kind" ] || sed "s/^/$kind /" "$records.$kind"; done
+  for kind in passed failed inconclusive missed; do [ ! -e "$records.$kind" ] || sed "s/^/$kind /" "$records.$kind"; done
   # shellcheck disable=SC3013 # -nt is in POSIX since 2024, and in dash
   [ ! /var/lib/dpkg/status -nt "$records.passed" ] || echo 'packages changed'
   if [ -e "$own_lock" ] && ! flock --nonblock "$own_lock" true; then echo 'running yes'

@@ -55,6 +55,28 @@ class ComposeScriptTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "/etc/ssl, true, false",
+    "/srv/other, false, true",
+    "/var/run/docker.sock, false, false",
+    "/run/postgresql, true, true",
+    "/tmp/mysql.sock, true, true"
+  })
+  void aCopyMustReachNoFileAndNoSocketOfTheNode(String source, boolean readOnly, boolean isOutside)
+      throws Exception {
+    String config =
+        """
+        {"services": {"web": {"volumes": [{"type": "bind", "source": "%s", "read_only": %s}]}}}"""
+            .formatted(source, readOnly);
+
+    assertThat(
+            run(
+                "mkdir -p $incoming; echo '%s' > $incoming/config.json; query outside"
+                    .formatted(config)))
+        .isEqualTo((isOutside ? source + "\n" : "") + "exit 0");
+  }
+
+  @ParameterizedTest
   @CsvSource({"cut, saved exit 1", "old, exit 0", "running, exit 0"})
   void onlyANewImageWithALayerOfAnInterruptedFetchIsVerified(String image, String verdict)
       throws Exception {

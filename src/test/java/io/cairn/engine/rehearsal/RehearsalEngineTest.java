@@ -12,7 +12,9 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.engine.filesystem.FileSystemEngine;
 import io.cairn.engine.service.ServiceEngine;
 import io.cairn.graph.name.NodeName;
+import io.cairn.view.status.Status;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,7 +52,7 @@ final class RehearsalEngineTest {
   private static RehearsalReport standby(String reply) {
     var context = reporting("", reply).context();
     return RehearsalReport.of(
-            RehearsedService.all(context.cluster()).getFirst(), new NodeName("n2"), context)
+            RehearsedWorkload.all(context.cluster()).getFirst(), new NodeName("n2"), context)
         .orElseThrow();
   }
 
@@ -91,6 +93,56 @@ final class RehearsalEngineTest {
   }
 
   @Test
+  void theThirdScheduledRehearsalWithoutAVerdictDegrades() {
+    assertThat(standby(PASSED + INTERRUPTED + "missed 2\n").state().map(NodeState::health))
+        .contains(Health.OK);
+
+    RehearsalReport overdue = standby(PASSED + INTERRUPTED + "missed 3\n");
+
+    assertThat(overdue.state().map(NodeState::health)).contains(Health.DEGRADED);
+    assertThat(overdue.findings())
+        .extracting(Finding::code, Finding::seen)
+        .containsExactly(
+            tuple(
+                "REHEARSAL-05",
+                "3 scheduled rehearsals in a row were inconclusive: it was interrupted"));
+    assertThat(engine.check(reporting("missed 3\n", PASSED).context())).isEmpty();
+  }
+
+  @Test
+  void aFailureDoesNotKeepAnUpgradeFromRepairingIt() {
+    Status status = Status.of(reporting("", FAILED).with(engine).context());
+
+    assertThat(status.aspects()).anyMatch(NodeState::isRehearsal);
+    assertThat(status.duringUpgrade().aspects()).noneMatch(NodeState::isRehearsal);
+  }
+
+  @Test
+  void aPassCountsForAnUpgradeOnlyWithTheSamePackages() {
+    assertThat(standby(PASSED).isCurrent()).isTrue();
+    assertThat(standby("").isCurrent()).isFalse();
+    assertThat(standby(PASSED + FAILED).isCurrent()).isFalse();
+    assertThat(standby(PASSED + "packages changed\n").isCurrent()).isFalse();
+  }
+
+  @Test
+  void aVmNeedsAResourceOfItsOwn() {
+    String vm =
+        LAYERS.replaceAll("(?s)data:.*", "")
+            + "web: { type: kvm, over: r0, image: debian/13, rehearse: { every: daily } }\n";
+    String onVolume =
+        vm.replace("kvm, over: r0", "kvm, over: lv")
+            + "in: { type: vg, over: r0 }\nlv: { type: lv, over: in, size: 512M }\n";
+
+    assertThat(RehearsedWorkload.all(stack(vm).context().cluster()))
+        .extracting(RehearsedWorkload::files)
+        .containsExactly(Optional.empty());
+    assertThat(engine.check(stack(onVolume).context().cluster()))
+        .extracting(Finding::wanted)
+        .containsExactly("a VM directly over a DRBD resource of its own, with two nodes");
+  }
+
+  @Test
   void aLeftoverSnapshotDegradesTheActiveNodeToo() {
     assertThat(engine.check(reporting("snapshot vg/cairn-rehearsal-db\n", PASSED).context()))
         .extracting(Finding::code)
@@ -114,7 +166,7 @@ final class RehearsalEngineTest {
         "type: ext4 | type: btrfs | one file system",
         "over: disk | over: /dev/vdc | a 'thin' volume",
         "size: 1G | size: 1G, on: /dev/vdb | a 'thin' volume",
-        "db:   { type: service, over: data | 'web: { type: service, over: data, unit: a }\ndb: { type: service, over: [data, web]' | a service that",
+        "db:   { type: service, over: data | 'web: { type: service, over: data, unit: a }\ndb: { type: service, over: [data, web]' | a layer that is over no",
         "data: { type: ext4, over: r0 | 'in: { type: vg, over: r0 }\nlv: { type: lv, over: in, size: 512M }\ndata: { type: ext4, over: lv' | a file system directly"
       })
   void refusesStorageWhoseSnapshotCouldHarmTheRealOne(String from, String to, String wanted) {
