@@ -9,6 +9,7 @@ import io.cairn.cli.command.BmcPasswordCommand;
 import io.cairn.cli.command.CheckCommand;
 import io.cairn.cli.command.CloneCommand;
 import io.cairn.cli.command.CompletionCommand;
+import io.cairn.cli.command.ConsoleCommand;
 import io.cairn.cli.command.DestroyCommand;
 import io.cairn.cli.command.DiagramCommand;
 import io.cairn.cli.command.DrillCommand;
@@ -104,6 +105,7 @@ public final class Cairn implements Callable<Integer>, RootCommand {
           EventsCommand.class,
           HistoryCommand.class,
           LogsCommand.class,
+          ConsoleCommand.class,
           NotifyCommand.class,
           SurveyCommand.class,
           MoveCommand.class,

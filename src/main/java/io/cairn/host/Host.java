@@ -1,6 +1,7 @@
 package io.cairn.host;
 
 import io.cairn.graph.name.NodeName;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -34,6 +35,16 @@ public interface Host extends AutoCloseable {
    */
   default ScriptOutcome query(String script, Duration silence, Consumer<String> progress) {
     return run(script, "", progress);
+  }
+
+  /**
+   * Runs a script as root on a further connection, which outlives this host. Once the script has
+   * called {@code attached}, the channel is its input and output.
+   *
+   * @throws IOException with the error output, if the login or the script ends before that
+   */
+  default ShellChannel attach(String script) throws IOException {
+    throw new IOException("this connection cannot carry a stream");
   }
 
   /** Whether a connection is open, so that a script needs no login. A recording has none. */

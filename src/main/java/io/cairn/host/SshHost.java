@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SshHost implements Host {
   private static final String MARK = "\u0001CAIRN ";
+  private static final String ENVIRONMENT =
+      "export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
   private static final String PROGRESS =
       "progress() { ( printf '%s\\n' \"$*\" >&3 ) 2> /dev/null || :; }";
 
@@ -111,6 +113,16 @@ public final class SshHost implements Host {
   }
 
   @Override
+  public synchronized ShellChannel attach(String script) throws IOException {
+    timeout.set(LOGIN);
+    try {
+      return new Connection(dial.open()).attach(script);
+    } finally {
+      timeout.clear();
+    }
+  }
+
+  @Override
   public synchronized boolean isConnected() {
     return connection != null;
   }
@@ -182,7 +194,7 @@ public final class SshHost implements Host {
       String id = UUID.randomUUID().toString();
       String greeting =
           """
-          export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+          %s
           D=$(umask 077; mktemp -d /run/cairn.XXXXXX 2>/dev/null || mktemp -d)
           trap 'rm -rf "$D"' EXIT
           # to whom it prints may be gone; ended by that, it would leave the folder. What it starts is ended as ever
@@ -190,7 +202,7 @@ public final class SshHost implements Host {
           %s
           printf '\\n\\001CAIRN %s 0 0 0\\n'
           """
-              .formatted(claim.script(), id);
+              .formatted(ENVIRONMENT, claim.script(), id);
       return exchange(
           greeting,
           id,
@@ -225,6 +237,26 @@ public final class SshHost implements Host {
               .withShell("id", id)
               .text();
       return exchange(request, id, progress);
+    }
+
+    /** In braces, the shell reads the whole script first, and leaves all later input to it. */
+    ShellChannel attach(String script) throws IOException {
+      String id = UUID.randomUUID().toString();
+      String request =
+          """
+          %s
+          attached() { printf '\\n\\001CAIRN %s 0 0 0\\n'; }
+          {
+          %s
+          exit
+          }
+          """
+              .formatted(ENVIRONMENT, id, script);
+      if (exchange(request, id, _ -> {}) instanceof ScriptOutcome.Lost lost) {
+        close();
+        throw new IOException(lost.why());
+      }
+      return line;
     }
 
     private ScriptOutcome exchange(String request, String id, Consumer<String> progress)

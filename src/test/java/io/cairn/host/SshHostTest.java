@@ -1,6 +1,7 @@
 package io.cairn.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.SshTarget;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +50,29 @@ class SshHostTest {
         throw new UncheckedIOException(e);
       }
     }
+  }
+
+  @Test
+  void anAttachedScriptCarriesAllBytes() throws IOException {
+    byte[] bytes = new byte[4096];
+    new Random(1).nextBytes(bytes);
+    try (ShellChannel channel = overSh().attach("echo noise; attached; exec cat")) {
+      channel.toShell().write(bytes);
+      channel.toShell().flush();
+      assertThat(channel.fromShell().readNBytes(bytes.length)).isEqualTo(bytes);
+    }
+  }
+
+  @Test
+  void aScriptThatEndsBeforeItAttachesIsReported() {
+    assertThatIOException()
+        .isThrownBy(() -> overSh().attach("echo 'no screen' >&2"))
+        .withMessage("no screen");
+  }
+
+  private static SshHost overSh() {
+    return new SshHost(
+        new NodeName("n1"), () -> new SshChannel(List.of("sh")), new NodeLock.Reading());
   }
 
   /** A secret may be among it. */

@@ -47,7 +47,7 @@ public final class Terminal {
    * Runs test(1): Java reports only on standard input and output together, and not on standard
    * error.
    */
-  private static boolean isTerminal(int descriptor) {
+  static boolean isTerminal(int descriptor) {
     try {
       return new ProcessBuilder("sh", "-c", "test -t " + descriptor).inheritIO().start().waitFor()
           == 0;

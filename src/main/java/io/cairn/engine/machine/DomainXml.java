@@ -29,6 +29,14 @@ record DomainXml(
           </video>
       """;
 
+  /** VNC listens on a socket, because any user of the node could connect to a port. */
+  static final String SCREEN =
+      """
+          <graphics type='vnc'>
+            <listen type='socket'/>
+          </graphics>
+      """;
+
   // cache none: data that the VM has flushed is on the disk, and on the other replica. The seed is
   // a disk as well, because cloud kernels have no CD-ROM driver.
   String text() {
@@ -86,7 +94,7 @@ record DomainXml(
         .withShell("nic", layer.nics().stream().map(this::nic).collect(Collectors.joining()))
         .withShell("seedDigest", new CloudInitSeed(layer, cluster).digest())
         .withShell("bootCd", hasInstaller() ? "    <boot dev='cdrom'/>\n" : "")
-        .withShell("display", hasInstaller() ? installer() : VIDEO)
+        .withShell("display", hasInstaller() ? installer() : SCREEN + VIDEO)
         .text();
   }
 
@@ -95,8 +103,7 @@ record DomainXml(
   }
 
   // the disk is first in the boot order: it is not bootable until the installer has finished. The
-  // VM also starts without the CD. VNC listens on a socket, because any user of the node could
-  // connect to a port
+  // VM also starts without the CD
   private String installer() {
     return """
             <disk type='file' device='cdrom'>
@@ -105,12 +112,9 @@ record DomainXml(
               <target dev='sda' bus='sata'/>
               <readonly/>
             </disk>
-            <graphics type='vnc'>
-              <listen type='socket'/>
-            </graphics>
         %s    <input type='tablet' bus='usb'/>
         """
-        .formatted(layer.image(), VIDEO);
+        .formatted(layer.image(), SCREEN + VIDEO);
   }
 
   private String nic(GuestNic nic) {

@@ -93,17 +93,19 @@ record VmPlanner(VirtualMachine layer, NodeName node, Context context, NodeFacts
   }
 
   /**
-   * Whether the VM was started with another definition. A missing video device alone does not count
-   * if the guest has booted: it gets one at its next start.
+   * Whether the VM was started with another definition. A missing screen does not count, nor does a
+   * missing video device if the guest has booted: the VM gets them at its next start.
    */
   private boolean isOtherwiseStarted(VmFacts seen) {
     String declared = definition(seen).text();
+    String withoutScreen = declared.replace(DomainXml.SCREEN, "");
     return survey
         .file(new VmPaths(layer).started())
         .found()
-        .filter(text -> !text.equals(declared))
+        .filter(text -> !text.equals(declared) && !text.equals(withoutScreen))
         .filter(
-            text -> seen.hasFailedToBoot() || !text.equals(declared.replace(DomainXml.VIDEO, "")))
+            text ->
+                seen.hasFailedToBoot() || !text.equals(withoutScreen.replace(DomainXml.VIDEO, "")))
         .isPresent();
   }
 

@@ -10,6 +10,7 @@ import io.cairn.contract.readiness.ReadyState;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.graph.VirtualMachine;
+import io.cairn.graph.VmType;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -94,8 +95,11 @@ record VmStates(VirtualMachine layer, Context context) {
     }
     if (seen.hasFailedToBoot()) {
       String detail =
-          "the VM has neither written to its disk nor sent a packet for %d min; see its console"
-              .formatted(seen.unbooted().orElseThrow().toMinutes());
+          "the VM has neither written to its disk nor sent a packet for %d min; see its console with 'cairn console %s%s'"
+              .formatted(
+                  seen.unbooted().orElseThrow().toMinutes(),
+                  layer.name(),
+                  layer.by() == VmType.XEN ? " --serial" : "");
       return state(node, Health.FAILED, Activity.inUse("not booted"), detail, List.of());
     }
     List<String> detached =

@@ -24,7 +24,7 @@ class BootTest {
   private static final VmEngine ENGINE = new VmEngine();
   private static final NodeName N1 = new NodeName("n1");
   private static final String PROBE = "machine:run:web";
-  private static final String VIDEO = "(?s) *<video>.*</video>\n";
+  private static final String VIDEO = "(?s) *<graphics .*</video>\n";
 
   private final Unprivileged shell;
   private final FakePrograms files;
@@ -75,6 +75,20 @@ class BootTest {
   @Test
   void oneThatWorksWithoutAVideoDeviceIsNotRestartedForIt() {
     assertThat(planForOneStartedWithoutVideo("")).containsExactly("web/register@n1");
+  }
+
+  @Test
+  void oneWithoutAScreenIsNotRestartedForIt() {
+    Stack stack = stack("kvm", "debian/13");
+    stack
+        .node("n1")
+        .reply(PROBE, "processor yes\nstate running\nunbooted 900\n")
+        .file("/run/cairn/machines/web.started", domain(stack).replace(DomainXml.SCREEN, ""));
+
+    assertThat(domain(stack)).containsOnlyOnce("<listen type='socket'/>");
+    assertThat(ENGINE.plan(stack.context()))
+        .extracting(Step::id)
+        .containsExactly("web/register@n1");
   }
 
   @Test
