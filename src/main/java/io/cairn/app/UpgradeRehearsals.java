@@ -51,18 +51,26 @@ record UpgradeRehearsals(Invocation invocation, ClusterFile file) {
       List<RehearsalPlanner> due = possible(session.survey()).filter(isConcerned).toList();
       List<RehearsalPlanner> ready = due.stream().filter(it -> it.install().isEmpty()).toList();
       Result result = ready.isEmpty() ? Result.DONE : Rehearse.run(session, ready);
-      if (result == Result.FAILED) {
+      boolean lacksVerdict = result == Result.ATTENTION || ready.size() < due.size();
+      if (result == Result.FAILED || (lacksVerdict && hasFailure(due, session.survey()))) {
         throw UserException.refused(
             "a rehearsal has not passed, so the upgrade ends here. " + state,
             "Repair the standby until 'cairn rehearse' passes, or upgrade it first. Then run this command again.");
       }
-      if (result != Result.DONE || ready.size() < due.size()) {
+      if (lacksVerdict) {
         session
             .reporter()
             .warn(
                 "A rehearsal was inconclusive, or needs 'cairn apply'. The upgrade continues: a move that fails is rolled back.");
       }
     }
+  }
+
+  /** An earlier failure stands until a rehearsal passes. */
+  private static boolean hasFailure(List<RehearsalPlanner> rehearsals, Context survey) {
+    return rehearsals.stream()
+        .flatMap(each -> each.report(survey).stream())
+        .anyMatch(RehearsalReport::hasFailed);
   }
 
   private static Stream<RehearsalPlanner> possible(Context context) {

@@ -130,6 +130,15 @@ class ProtectDirectoriesTest {
         .contains("r0-data: { type: ext4, over: r0, mount: /var/lib/postgresql }");
   }
 
+  @ParameterizedTest
+  @CsvSource({"57455616, which is left", "524288000, so extend them first"})
+  void saysWhetherARehearsalHasRoom(String bytes, String verdict) throws IOException {
+    UnaryOperator<String> facts =
+        text -> text.replaceAll("\\| directory /srv.*\n", "").replace("57455616", bytes);
+
+    assertThat(proposal(facts, PATHS.subList(0, 1)).text("one")).contains("rehearse:", verdict);
+  }
+
   @Test
   void namesTheSpaceThatEachServerLacks() throws IOException {
     assertThat(proposal(text -> text.replace("4096 3000", "524288000 9"), PATHS).obstacles())

@@ -15,7 +15,7 @@ run_copy() { # COPY SYSTEMD-RUN-ARGUMENT...
 start_copy() {
   [ "$(stat --format=%d:%i -- "$mount")" = "$CAIRN_RESTORED_COPY" ] || fail 'the copy was not found'
   open_project
-  start_daemon 2> /dev/null
+  start_daemon &> "$run/dockerd.log"
   MAINPID=$daemon start_containers
   await_healthy
 }

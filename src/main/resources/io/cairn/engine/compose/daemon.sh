@@ -124,7 +124,8 @@ bring_up() {
 start_containers() {
   local failed=''
   until [ -S "$run/docker.sock" ] && timeout 60 docker --host "unix://$run/docker.sock" version > /dev/null 2>&1; do
-    kill -0 "$MAINPID"
+    # only a copy has that log
+    kill -0 "$MAINPID" 2> /dev/null || fail "dockerd has ended$(sed -n '$s/^/: /p' "$run/dockerd.log" 2> /dev/null)"
     [ $SECONDS -lt $((2 * patience)) ] || fail 'the Docker daemon does not answer'
     sleep 0.5
   done

@@ -34,7 +34,8 @@ lxc.net.0.type = empty
 lxc.rootfs.path = dir:$run/files/rootfs
 lxc.cgroup2.memory.max = $memory
 END
-lxc start --logfile="$run/log" || { tail -n 3 "$run/log" >&2; fail 'the copy of the container does not start'; }
+# the first error is the cause
+lxc start --logfile="$run/log" 2> "$run/said" || { cat "$run/log" "$run/said" 2> /dev/null | head -n 3 >&2; fail 'the copy of the container does not start'; }
 waited=0 state=
 while [ -e "$run/files/rootfs/usr/lib/systemd/systemd" ] || [ -e "$run/files/rootfs/lib/systemd/systemd" ]; do
   state=$(inside 20 systemctl is-system-running 2> /dev/null || true)
