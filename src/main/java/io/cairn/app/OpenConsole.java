@@ -53,7 +53,11 @@ public record OpenConsole(Invocation invocation, String name) {
                           name + " runs on no node that answers; see 'cairn status'."));
       try (Host host = session.another(node)) {
         ShellChannel channel = host.attach(script);
-        return new Duplex(channel.fromShell(), channel.toShell(), channel::close);
+        return new Duplex(
+            channel.fromShell(),
+            channel.toShell(),
+            () -> Printable.text(channel.lastWords()),
+            channel::close);
       } catch (IOException e) {
         throw new UserException(node + ": " + Printable.text(String.valueOf(e.getMessage())), e);
       }

@@ -35,6 +35,7 @@ public record VmConsole(VirtualMachine layer) {
     return Optional.of(
             Script.of(
                     """
+                    virsh --connect=qemu:///system vcpucount --live -- @name@ > /dev/null || exit
                     display=$(virsh --connect=qemu:///system domdisplay --type vnc -- @name@ 2> /dev/null)
                     case $display in vnc+unix://*) ;; *)
                       echo "@name@ was started without a screen. It gets one with 'cairn apply' and 'cairn restart @name@'." >&2
@@ -50,7 +51,9 @@ public record VmConsole(VirtualMachine layer) {
 
   /**
    * Both tools need a terminal, which script(1) provides. They outlive the end of its input, so
-   * they get their escape key then. --force takes the console from an earlier session (virsh(1)).
+   * they get their escape key then, repeatedly: one that is sent before they read, or together with
+   * other keys, is lost (libvirt, tools/virsh-console.c). --force takes the console from an earlier
+   * session (virsh(1)).
    */
   public String serial() {
     String console =
@@ -60,7 +63,10 @@ public record VmConsole(VirtualMachine layer) {
         };
     return """
         attached
-        { exec 2> /dev/null; cat; printf '\\%03o'; } | { SHELL=/bin/sh script --quiet --flush --command %s /dev/null; kill $$; }
+        { exec 2> /dev/null; cat; while printf '\\%03o'; do sleep 1; done; } | {
+          SHELL=/bin/sh script --quiet --flush --return --command %s /dev/null || echo "the console has ended with exit status $?" >&2
+          kill $$
+        }
         """
         .formatted(ESCAPE, Shell.quote(console));
   }
