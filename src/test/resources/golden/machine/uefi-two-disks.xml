@@ -36,6 +36,9 @@
       <target dev='vdc' bus='virtio'/>
       <serial>data</serial>
     </disk>
+    <graphics type='vnc'>
+      <listen type='socket'/>
+    </graphics>
     <video>
       <model type='vga'/>
     </video>
