@@ -1,5 +1,5 @@
 ## The part of compose.sh that runs a copy of the application, for the restore test or a rehearsal.
-## Inputs: isolation mount name root run
+## Inputs: daemon isolation mount name root run
 # shellcheck shell=bash disable=SC2317,SC2329
 
 # The containers know their files by path, so the copy is mounted over the file system, in this unit only.

@@ -1,5 +1,5 @@
 ## The part of compose.sh that runs in the unit, which has network and mount namespaces of its own.
-## Inputs: address isolation mount name patience root run unit
+## Inputs: address name patience root run unit
 # shellcheck shell=bash disable=SC2317,SC2329
 
 on_node() { nsenter --target 1 --net "$@"; }

@@ -5,7 +5,7 @@
 # The file "missed" counts the scheduled rehearsals since the last verdict.
 set -u
 export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LVM_SUPPRESS_FD_WARNINGS=1
-layer=@layer@ resource=@resource@ records=@records@ lock=@lock@
+layer=@layer@ resource=@resource@ records=@records@ lock=@lock@ limit=@limit@
 tag=cairn-rehearsal run=/run/cairn/rehearsal/$layer own_lock=${lock%/*}/rehearsal-$layer stopped=''
 # has the snapshot's name for as long as that may exist, also across a power cut
 marker=$records.snapshot
@@ -97,7 +97,7 @@ try_copy() {
   echo $trial > "$run.pid"
   while kill -0 $trial 2> /dev/null; do
     is_undisturbed || { kill -TERM -$trial; return; }
-    [ $waited -lt @limit@ ] || { kill -TERM -$trial; why="the copy was still starting, or being checked, after $waited s"; return; }
+    [ $waited -lt "$limit" ] || { kill -TERM -$trial; why="the copy was still starting, or being checked, after $waited s"; return; }
     waited=$((waited + 1)); sleep 1
   done
   wait $trial
