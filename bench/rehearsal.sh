@@ -34,7 +34,7 @@ measure ./cairn lab up -f "$file" > /dev/null
 measure on db1 'cd / && runuser -u postgres -- pgbench --initialize --quiet && drbdsetup wait-sync-resource db-drbd' > /dev/null
 on db1 'setsid --fork runuser -u postgres -- pgbench --client=2 --time=3600 --progress=1 < /dev/null > /dev/null 2> progress'
 measure on db1 'until grep -q "^progress: 10" progress; do sleep 1; done' > /dev/null
-for _ in 1 2 3; do
+for _ in 1 2; do
   without=$(rate sleep 20)
   during=$(rate rehearse)
   echo "commits a second: $without without a rehearsal, $during during one; ratio $(ratio "$during" "$without")"
