@@ -1,7 +1,7 @@
 /*
  * A tiny UEFI guest (UEFI specification 2.10; the numbers are indexes into its tables of functions).
- * It counts its boots on each writable disk and in a UEFI variable, sends a frame on each NIC, and
- * then waits for the ACPI power button. Sector 1 of each disk holds the two counts as 32-bit numbers.
+ * It counts its boots on each writable disk, in a UEFI variable and in the TPM, sends a frame on each NIC, and
+ * then waits for the ACPI power button. Sector 1 of each disk holds the three counts as 32-bit numbers.
  */
 typedef unsigned long word;
 typedef word __attribute__((ms_abi)) (*function)();
@@ -38,7 +38,32 @@ static unsigned count_in_variable(word *system) {
   return boots;
 }
 
-static void count_on_disks(word *system, unsigned in_variable) {
+/* a command of the owner, with an empty password, for the NV index 0x01500000 (TPM 2.0 Library, part 3, chapter 31) */
+static int submit(word *tpm, unsigned code, int names_index, const unsigned char *rest, int length, unsigned char *reply) {
+  unsigned words[] = {code, 0x40000001, 0x01500000, 9, 0x40000009};
+  unsigned char command[64];
+  int size = 6;
+  for (int i = 0; i < 5; i++)
+    for (int shift = 24; shift >= 0 && (i != 2 || names_index); shift -= 8) command[size++] = words[i] >> shift;
+  for (int i = 0; i < 5 + length; i++) command[size++] = i < 5 ? 0 : rest[i - 5];
+  command[0] = 0x80, command[1] = 2, command[2] = command[3] = command[4] = 0, command[5] = size;
+  return !((function)tpm[3])(tpm, (word)size, command, 64L, reply) && !reply[8] && !reply[9];
+}
+
+/* 0 without a TPM, or if it has not stored the count */
+static unsigned count_in_tpm(word *system) {
+  guid tcg2 = {0x607f766c, 0x7455, 0x42be, {0x93, 0x0b, 0xe4, 0xd7, 0x6d, 0xb2, 0x72, 0x0f}};
+  word count, **tpms = interfaces(system, &tcg2, &count);
+  /* one byte, which the owner may read and write */
+  unsigned char define[] = {0, 0, 0, 14, 0x01, 0x50, 0, 0, 0, 0x0b, 0, 2, 0, 2, 0, 0, 0, 1};
+  unsigned char read[] = {0, 1, 0, 0}, write[] = {0, 1, 1, 0, 0}, reply[64];
+  if (!count) return 0;
+  submit(tpms[0], 0x12a, 0, define, sizeof define, reply);
+  if (submit(tpms[0], 0x14e, 1, read, sizeof read, reply)) write[2] = reply[16] + 1;
+  return submit(tpms[0], 0x137, 1, write, sizeof write, reply) ? write[2] : 0;
+}
+
+static void count_on_disks(word *system, unsigned in_variable, unsigned in_tpm) {
   guid block_io = {0x964e5b21, 0x6459, 0x11d2, {0x8e, 0x39, 0x00, 0xa0, 0xc9, 0x69, 0x72, 0x3b}};
   word count, **disks = interfaces(system, &block_io, &count);
   for (word i = 0; i < count; i++) {
@@ -50,6 +75,7 @@ static void count_on_disks(word *system, unsigned in_variable) {
     if (((function)disk[3])(disk, id, 1L, sizeof sector, sector)) continue;
     sector[0]++;
     sector[1] = in_variable;
+    sector[2] = in_tpm;
     ((function)disk[4])(disk, id, 1L, sizeof sector, sector);
     ((function)disk[5])(disk);
   }
@@ -85,7 +111,7 @@ static void await_power_button(word *system) {
 word __attribute__((ms_abi)) start(word image, word *system) {
   connect_all(system);
   send_frames(system);
-  count_on_disks(system, count_in_variable(system));
+  count_on_disks(system, count_in_variable(system), count_in_tpm(system));
   await_power_button(system);
   return RUNTIME(RESET_SYSTEM)(2L /* shut down */, 0L, 0L, 0L);
 }

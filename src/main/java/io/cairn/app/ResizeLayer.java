@@ -138,6 +138,12 @@ public record ResizeLayer(Invocation invocation, String layer, String size, Chan
 
   private Result resize(String verb, ClusterFile file, Layer sized, Size wanted) {
     if (file.values().longForm(sized.name()).isPresent()
+        && file.positions()
+            .of(sized.name(), "size")
+            .equals(file.positions().of(sized.name(), "type"))) {
+      throw fixed(sized, "has a size that follows from 'disks': grow one of those.");
+    }
+    if (file.values().longForm(sized.name()).isPresent()
         && file.positions().isShared(sized.name(), "size")) {
       throw fixed(
           sized,

@@ -8,8 +8,10 @@ import io.cairn.app.session.Session;
 import io.cairn.contract.Context;
 import io.cairn.contract.StoredBackup;
 import io.cairn.engine.backup.BackupOperations;
+import io.cairn.graph.Cluster;
 import io.cairn.graph.Layer;
 import io.cairn.graph.VmDisks;
+import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.operate.InPlaceRestore;
 import io.cairn.plan.Plan;
@@ -63,6 +65,23 @@ public record RestoreBackup(Invocation invocation, String id) {
     }
   }
 
+  /** Overwrites the VM of that name with a backup of another VM. */
+  public Result asCopy(String name, String origin, List<String> destroy) {
+    if (!LayerName.isValid(origin)) {
+      throw new UserException("--from takes the name of a layer in 'cairn backup list'.");
+    }
+    try (Session session = invocation.changing("cairn backup restore " + name)) {
+      return run(
+          InPlaceRestore.asCopy(
+              BackupRepository.of(session).layer(name),
+              new LayerName(origin),
+              id,
+              session.survey()),
+          new Approval.Named(name, invocation.yes(), destroy),
+          session);
+    }
+  }
+
   /** Restores the latest backup of every layer; the consent is the cluster's name. */
   public Result all(List<String> destroy) {
     if (!id.equals("latest")) {
@@ -82,7 +101,7 @@ public record RestoreBackup(Invocation invocation, String id) {
   /** The latest backups of a VM's disks may be days apart. */
   private static void showLatestOfDisks(Layer vm, BackupRepository repository) {
     Session session = repository.session();
-    List<Layer> further = VmDisks.further(vm, session.cluster());
+    List<Layer> further = separateDisks(vm, session.cluster());
     if (further.isEmpty()) {
       return;
     }
@@ -106,8 +125,15 @@ public record RestoreBackup(Invocation invocation, String id) {
                     .warn(disk.name() + " is not backed up, and keeps its present data."));
   }
 
+  /** The further disks that the VM's own backup lacks. */
+  private static List<Layer> separateDisks(Layer vm, Cluster cluster) {
+    return VmDisks.dedicatedResource(vm, cluster).isPresent()
+        ? List.of()
+        : VmDisks.further(vm, cluster);
+  }
+
   private static void warnOfFurtherDisks(Layer layer, Session session) {
-    for (Layer disk : VmDisks.further(layer, session.cluster())) {
+    for (Layer disk : separateDisks(layer, session.cluster())) {
       session
           .reporter()
           .warn(

@@ -53,9 +53,10 @@ record UpgradeRehearsals(Invocation invocation, ClusterFile file) {
       Result result = ready.isEmpty() ? Result.DONE : Rehearse.run(session, ready);
       boolean lacksVerdict = result == Result.ATTENTION || ready.size() < due.size();
       if (result == Result.FAILED || (lacksVerdict && hasFailure(due, session.survey()))) {
-        throw UserException.refused(
-            "a rehearsal has not passed, so the upgrade ends here. " + state,
-            "Repair the standby until 'cairn rehearse' passes, or upgrade it first. Then run this command again.");
+        throw new UserException(
+            "a rehearsal has not passed, so the upgrade ends here. "
+                + state
+                + "\nRepair the standby until 'cairn rehearse' passes, or upgrade it first. Then run this command again.");
       }
       if (lacksVerdict) {
         session

@@ -251,6 +251,10 @@ public enum Code implements MessageCode {
       "KVM-09", POSSIBLE, "Volume is still a disk of a running virtual machine"),
   KVM_BOOT_DISK_CHANGES(
       "KVM-10", POSSIBLE, "Further disk of a virtual machine is declared as its boot disk"),
+  KVM_LAYOUT_CHANGES("KVM-11", POSSIBLE, "Storage layout of an existing virtual machine changes"),
+  KVM_UUID_CHANGES("KVM-12", UNCERTAIN, "UUID of an existing virtual machine changes"),
+  KVM_IMAGE_NOT_WRITTEN(
+      "KVM-13", POSSIBLE, "Image for a disk of an existing virtual machine is not written"),
 
   LUKS_LOCKED("LUKS-01", PREVENTED, "Encrypted device is locked"),
   LUKS_STANDBY_WAITS("LUKS-02", PREVENTED, "A standby waits for its key"),

@@ -189,6 +189,9 @@ public enum ProblemCode implements MessageCode {
   MACHINE_ON_EXISTING("FILE-121", MEANING, "Virtual machine directly on an existing device"),
   VM_DISKS("FILE-165", MEANING, "Unsupported list of disks for a virtual machine"),
   VM_DISKS_APART("FILE-166", MEANING, "Disks of a virtual machine do not fail over together"),
+  VM_KEY_NEEDS_ANOTHER("FILE-288", MEANING, "Key of a virtual machine needs another key"),
+  VM_IDENTITY_TWICE("FILE-289", MEANING, "MAC address or UUID is declared twice"),
+  VM_VOLUME_ROLE("FILE-290", MEANING, "Volume cannot have this role in its virtual machine"),
   EXISTING_KEY_MISSING("FILE-122", MEANING, "Key is required with this value of 'existing'"),
 
   CASE_ONLY("FILE-70", WARNING, "Names that differ only in case"),

@@ -24,7 +24,8 @@ public sealed interface Guest extends Timed permits Lxc, VirtualMachine {
 
   /** All its NICs, that one first. */
   default List<GuestNic> nics() {
-    return network().map(name -> new GuestNic(name, address(), true)).stream().toList();
+    return network().map(name -> new GuestNic(name, address(), Optional.empty(), true)).stream()
+        .toList();
   }
 
   @Override

@@ -12,9 +12,11 @@ import java.util.Optional;
  * @param address with its prefix length; empty for DHCP
  * @param isFirst whether it is the NIC of the layer's own {@code network}, with the default route
  */
-public record GuestNic(NetworkName network, Optional<Subnet> address, boolean isFirst) {
+public record GuestNic(
+    NetworkName network, Optional<Subnet> address, Optional<String> declaredMac, boolean isFirst) {
   /** A further NIC's MAC address follows from its network, so reordering the list keeps it. */
   public String mac(LayerName guest, Cluster cluster) {
-    return isFirst ? MacAddress.of(guest, cluster) : MacAddress.of(guest + "/" + network, cluster);
+    return declaredMac.orElseGet(
+        () -> MacAddress.of(isFirst ? guest.text() : guest + "/" + network, cluster));
   }
 }

@@ -7,6 +7,7 @@ import io.cairn.graph.policy.Rehearsal;
 import io.cairn.graph.unit.Plural;
 import io.cairn.graph.unit.Size;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
  *
  * @param by the hypervisor
  * @param image {@code distribution/release}, or the absolute path of a disk image on the node
+ * @param cloudInit empty if the VM gets no seed
  * @param size the virtual size of a disk file; that of the image if omitted
  * @param network the network whose bridge it connects to
  * @param address its address with prefix length in that network
@@ -24,8 +26,10 @@ public record VirtualMachine(
     LayerName name,
     Below over,
     VmType by,
-    Firmware firmware,
+    VmHardware hardware,
     String image,
+    VmVolumes volumes,
+    Optional<FirstBoot> cloudInit,
     Optional<Size> size,
     Size memory,
     int cpus,
@@ -43,7 +47,15 @@ public record VirtualMachine(
 
   @Override
   public List<GuestNic> nics() {
-    return Stream.concat(Guest.super.nics().stream(), furtherNics.stream()).toList();
+    return Stream.concat(
+            network.map(name -> new GuestNic(name, address, hardware.mac(), true)).stream(),
+            furtherNics.stream())
+        .toList();
+  }
+
+  /** Whether that value of {@code image} is an installer's CD. */
+  public static boolean isInstaller(String image) {
+    return image.toLowerCase(Locale.ROOT).endsWith(".iso");
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.cairn.graph.Neighbors;
 import io.cairn.graph.Vip;
 import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
+import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
 import java.util.ArrayList;
@@ -30,11 +31,14 @@ import java.util.stream.Stream;
 public final class InPlaceRestore {
   private final Context context;
   private final Supplier<List<StoredBackup>> backups;
+  private final Optional<LayerName> origin;
   private final List<Step> fetches = new ArrayList<>();
   private final List<Step> changes = new ArrayList<>();
   private final SequencedSet<Use> uses = new LinkedHashSet<>();
 
-  private InPlaceRestore(Context context, Supplier<List<StoredBackup>> backups) {
+  private InPlaceRestore(
+      Context context, Supplier<List<StoredBackup>> backups, Optional<LayerName> origin) {
+    this.origin = origin;
     this.backups = backups;
     this.context = context;
   }
@@ -69,7 +73,7 @@ public final class InPlaceRestore {
    */
   public static Feasibility of(
       Layer layer, String id, Context context, Supplier<List<StoredBackup>> backups) {
-    return new InPlaceRestore(context, backups)
+    return new InPlaceRestore(context, backups, Optional.empty())
         .plan(
             id.equals("latest")
                 ? BackupOperations.withDisks(layer, context.cluster())
@@ -78,9 +82,22 @@ public final class InPlaceRestore {
         .orElseGet(() -> refused(layer));
   }
 
+  /** Overwrites a VM with the backup of another one, which need not be in the file any more. */
+  public static Feasibility asCopy(Layer layer, LayerName origin, String id, Context context) {
+    if (!(layer instanceof VirtualMachine vm)
+        || !BackupOperations.isOne(vm, context.cluster())
+        || (!vm.volumes().isDedicated() && !VmDisks.further(vm, context.cluster()).isEmpty())) {
+      return new Feasibility.Refused(
+          "--from needs a VM with 'storage', or with one volume or DRBD resource as its disk.");
+    }
+    return new InPlaceRestore(context, List::of, Optional.of(origin))
+        .plan(List.of(vm), id)
+        .orElseThrow();
+  }
+
   /** Restores everything, as on rebuilt servers, and takes a new backup at once. */
   public static Feasibility ofAll(List<Layer> layers, Context context) {
-    return new InPlaceRestore(context, List::of)
+    return new InPlaceRestore(context, List::of, Optional.empty())
         .plan(layers, "latest")
         .map(
             feasibility ->
@@ -174,8 +191,8 @@ public final class InPlaceRestore {
       return true;
     }
     if (BackupOperations.isOne(layer, context.cluster())) {
-      fetches.add(BackupOperations.find(layer, node, id, context));
-      changes.add(BackupOperations.write(layer, node, id, context));
+      fetches.add(BackupOperations.find(layer, node, id, origin.orElse(layer.name()), context));
+      changes.add(BackupOperations.write(layer, node, id, origin.orElse(layer.name()), context));
       if (layer instanceof VirtualMachine) {
         uses.add(new Use(layer, node));
       }

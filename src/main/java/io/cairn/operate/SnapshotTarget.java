@@ -96,7 +96,19 @@ sealed interface SnapshotTarget {
               ? new Subvolumes(fileSystem)
               : below(fileSystem, context);
       case Drbd resource -> replicas(resource, cluster);
-      case Volume _ -> ofVolume(layer, context);
+      case Volume _ ->
+          VmDisks.ownerOf(layer, cluster)
+              .<SnapshotTarget>map(
+                  vm ->
+                      new Nothing(
+                          layer.name()
+                              + " is a part of "
+                              + vm.name()
+                              + ", whose volumes are snapshotted together.",
+                          "Name " + vm.name() + "."))
+              .orElseGet(() -> ofVolume(layer, context));
+      case VirtualMachine vm when vm.volumes().isDedicated() ->
+          unchecked(VmDisks.dedicatedResource(vm, cluster).orElseThrow(), context);
       case VirtualMachine vm when !VmDisks.further(vm, cluster).isEmpty() -> allDisks(vm, context);
       case Service _ when cluster.servicesOverSeveralResources().contains(layer) ->
           new Nothing(

@@ -57,7 +57,7 @@ class VmDevicesLabTest {
   void theGuestBootsWithItsDisksAndNics() throws IOException {
     Files.createDirectories(FILE.getParent());
     Files.writeString(FILE, CLUSTER);
-    String install = UefiGuest.install(program, FILE.resolveSibling(""), "/srv/uefi.img");
+    String install = UefiGuest.install(program, "/srv/uefi.img");
     program.cairn("lab", "down").exits(0);
     program.cairn("lab", "up", "--no-apply").exits(0);
     List.of("host1", "host2").forEach(node -> program.on(node, install).exits(0));

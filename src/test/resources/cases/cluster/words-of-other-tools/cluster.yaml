@@ -16,6 +16,6 @@ layers:
   home: { type: nfs, over: [data, ip], clients: ["*", host1], options: [fsid=0, crossmnt], path: /srv/data/home }
   docs: { type: smb, over: [data, ip], users: [Anna, "@staff"], realm: EXAMPLE }
   cron: { type: service, over: data, unit: cron.timer, ready: true, files: { /etc/a: { src: a, owner: "root:adm" } } }
-  vm: { type: kvm, over: disk, image: debian/13, network: lan, nics: [lan], tpm: true }
+  vm: { type: kvm, over: disk, image: debian/13, network: lan, nics: [lan], tpm2: true }
 failover: auto
 witness: 10.1.0.8

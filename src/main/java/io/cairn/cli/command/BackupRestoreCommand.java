@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
       "  cairn backup restore data --to /srv/back",
       "  cairn backup restore data /var/lib/postgresql/17 --id 4bba301e --to /srv/back",
       "  cairn backup restore data --in-place",
+      "  cairn backup restore web2 --in-place --from web",
       "  cairn backup restore --all                  all layers, as on new servers"
     })
 final class BackupRestoreCommand implements Callable<Integer> {
@@ -59,6 +60,12 @@ final class BackupRestoreCommand implements Callable<Integer> {
   @Option(names = "--in-place", description = "replace the layer's data with the backup")
   private boolean inPlace;
 
+  @Option(
+      names = "--from",
+      paramLabel = "VM",
+      description = "with --in-place: overwrite the VM with the backup of this other VM")
+  private @Nullable String origin;
+
   @Option(names = "--all", description = "restore every layer in place")
   private boolean all;
 
@@ -72,6 +79,13 @@ final class BackupRestoreCommand implements Callable<Integer> {
   public Integer call() {
     RestoreBackup restore = new RestoreBackup(options.invocation(), id);
     List<String> consent = destroy == null ? List.of() : destroy;
+    if (origin != null) {
+      if (layer == null || !inPlace || all || directory != null || path != null) {
+        throw new UserException(
+            "--from is used as in: cairn backup restore NEW --in-place --from OLD");
+      }
+      return ExitCode.of(restore.asCopy(layer, origin, consent));
+    }
     if (all && layer == null && directory == null) {
       return ExitCode.of(restore.all(consent));
     }

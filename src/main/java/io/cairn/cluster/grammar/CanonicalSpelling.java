@@ -1,5 +1,6 @@
 package io.cairn.cluster.grammar;
 
+import java.util.HexFormat;
 import java.util.Locale;
 
 /** The canonical spelling of values that can be written in several ways. */
@@ -16,6 +17,10 @@ final class CanonicalSpelling {
       case READY -> ready(text.replaceFirst("\n\\z", ""));
       case READY_TIMEOUT, LONG_TIMEOUT -> text.replace(" ", "").replaceFirst("(?<=\\d)$", "s");
       // systemctl(1), "Parameter Syntax": .service is the default suffix
+      case MAC ->
+          HexFormat.ofDelimiter(":")
+              .formatHex(HexFormat.of().parseHex(text.replaceAll("[:-]", "")));
+      case UUID -> text.toLowerCase(Locale.ROOT);
       case UNIT -> text.endsWith(".service") ? text : text + ".service";
       case IMAGE, DISK_IMAGE, DISK_OR_INSTALLER ->
           text.startsWith("/") || text.matches("[a-z0-9]+/.*")

@@ -42,6 +42,11 @@ public final class FieldValues {
     return text.equalsIgnoreCase("true");
   }
 
+  /** Whether the flag at that key is true. */
+  public static boolean isSet(Value.Fields fields, String key) {
+    return fields.word(key).filter(word -> isTrue(word.text())).isPresent();
+  }
+
   static List<NodeName> nodes(Value.Fields layer) {
     return texts(layer, "nodes").stream().map(NodeName::new).toList();
   }

@@ -52,7 +52,9 @@ final class ForeignWords {
                   known.contains("unlock")
                       ? "unlock: tpm"
                       : known.contains("image")
-                          ? "A guest cannot have a TPM."
+                          ? known.contains("tpm")
+                              ? "tpm: true"
+                              : "Only a 'kvm' guest can have a TPM."
                           : "A node's TPM can unlock a layer: { type: luks, over: DEVICE, unlock: tpm }";
               case String _ when known.contains("unlock") && name.matches("clevis|key-?file") ->
                   "'unlock' takes key-file, tpm or tang.";
@@ -74,7 +76,7 @@ final class ForeignWords {
                   "For further bond options, create the bond yourself, and name it in 'interface'.";
               case String _
                   when known.containsAll(List.of("over", "image")) && name.matches("disks?") ->
-                  "Name the volume in 'over'. A 'kvm' layer takes several, the boot disk first: 'over: [system, data]'.";
+                  "Name the volume in 'over'. A 'kvm' layer takes several: 'storage: { over: vg, disks: { system: 20G, data: 100G } }'.";
               case String _ when known.contains("from") && name.matches("src|source|file") ->
                   "from";
               case String _

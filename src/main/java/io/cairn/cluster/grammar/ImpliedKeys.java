@@ -27,6 +27,13 @@ record ImpliedKeys(Fields fields) {
     return new ImpliedKeys(DefaultsResolver.with(fields, key, value));
   }
 
+  /** With a value that the user wrote under another key. */
+  ImpliedKeys with(String key, Field written) {
+    SequencedMap<String, Field> byKey = new LinkedHashMap<>(fields.byKey());
+    byKey.put(key, written);
+    return new ImpliedKeys(new Fields(fields.at(), byKey, fields.broken()));
+  }
+
   /** With those of the keys that the user wrote, which replace earlier values. */
   ImpliedKeys copying(Fields written, String... keys) {
     SequencedMap<String, Field> byKey = new LinkedHashMap<>(fields.byKey());

@@ -4,6 +4,9 @@ package io.cairn.cluster.grammar;
 enum ImpliedLayer {
   VOLUME("-disk"),
   RESOURCE("-drbd"),
+  GROUP("-vg"),
+  NVRAM("-nvram"),
+  TPM("-tpm"),
   FILE_SYSTEM("-data"),
   ADDRESS("-ip");
 

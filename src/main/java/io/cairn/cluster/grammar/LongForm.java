@@ -40,16 +40,22 @@ public record LongForm(String workload, List<String> layers, List<String> lines)
   }
 
   private static Optional<LongForm> of(String name, Draft before, Draft after) {
+    Fields workload = after.layer(name);
+    boolean hasDisks = before.layer(name).omits("dedicated") && !workload.omits("dedicated");
+    List<String> disks =
+        hasDisks ? Draft.over(workload).stream().map(Word::text).toList() : List.of();
     List<String> layers =
-        Stream.of(ImpliedLayer.values())
-            .map(layer -> layer.of(name))
+        Stream.concat(
+                Stream.of(ImpliedLayer.values())
+                    .map(layer -> layer.of(name))
+                    .filter(layer -> !disks.contains(layer)),
+                disks.stream())
             .filter(
                 layer -> after.layerNames().contains(layer) && !before.layerNames().contains(layer))
             .toList();
     if (layers.isEmpty()) {
       return Optional.empty();
     }
-    Fields workload = after.layer(name);
     String keys =
         before.layer(name).byKey().keySet().stream()
             .filter(workload::omits)
@@ -59,7 +65,11 @@ public record LongForm(String workload, List<String> layers, List<String> lines)
             + name
             + ", remove "
             + keys
-            + workload.value("over").map(over -> ", and set over: " + yaml(over)).orElse("");
+            + workload.value("over").map(over -> ", and set over: " + yaml(over)).orElse("")
+            + DiskExpansion.KEYS.stream()
+                .filter(_ -> hasDisks)
+                .map(key -> ", " + key + ": " + FieldValues.text(workload, key))
+                .collect(Collectors.joining());
     return Optional.of(
         new LongForm(
             name,

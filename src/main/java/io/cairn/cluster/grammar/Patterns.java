@@ -76,5 +76,15 @@ final class Patterns {
   /** A prefix length or, as interfaces(5) has it, a netmask. */
   static final String LENGTH = "(?:[0-9]{1,3}|" + BYTE + "(?:\\." + BYTE + "){3})";
 
+  /** An absolute path without . and .. in it. Other products put spaces and umlauts in names. */
+  private static final String ANY_PATH =
+      "(?!.*/\\.{0,2}(?:/|$))/[^\\u0000-\\u001f\\u007f-\\u009f\\u2028\\u2029]+";
+
+  static final String DISK_FILE =
+      ANY_PATH
+          + "\\.(?:qcow2|raw|img|vmdk|vhdx|QCOW2|RAW|IMG|VMDK|VHDX|(?:ova|OVA)/[^\\u0000-\\u001f\\u007f-\\u009f\\u2028\\u2029]+)";
+
+  static final String ISO_FILE = ANY_PATH + "\\.(?:iso|ISO)";
+
   private Patterns() {}
 }

@@ -46,6 +46,9 @@ public record ShortForm(Problems problems) {
                 .layers()
                 .forEach((implied, keys) -> layers.put(implied, new Field(keys.at(), keys)));
             layer = withOver(layer, key, added.over());
+            for (Map.Entry<String, Word> further : added.keys().entrySet()) {
+              layer = DefaultsResolver.with(layer, further.getKey(), further.getValue());
+            }
           } else {
             broken.addAll(added.layers().keySet());
             layer = withUnknownOver(layer, key);

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 public final class ShortFormGrammar {
   public static final String STORAGE = "storage";
   static final String ADDRESS = "address";
+  static final String DISKS = "disks";
 
   private ShortFormGrammar() {}
 
@@ -33,6 +34,18 @@ public final class ShortFormGrammar {
 
   static Key blockStorage() {
     return storage("volume and DRBD resource", "{ over: vg, size: 20G }");
+  }
+
+  static Key storageWithDisks() {
+    return storage(
+        "volume and DRBD resource",
+        "{ over: vg, size: 20G }",
+        Key.optional(
+            DISKS,
+            new Shape.Named(TextRule.DISK_NAME, new Shape.Text(TextRule.SIZE)),
+            "one disk, directly on DRBD",
+            "The [disks](../virtual-machines.md#several-disks) with their sizes, the boot disk first. `size` is then calculated.",
+            "{ system: 20G, data: 100G }"));
   }
 
   static Key address() {

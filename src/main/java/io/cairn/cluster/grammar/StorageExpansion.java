@@ -52,18 +52,23 @@ record StorageExpansion(String name, Fields storage, Draft draft, Problems probl
 
   private KeyExpansion expand(StorageNodes nodes) {
     List<Problem> found =
-        Stream.of(placement(), volumeKeys(), nodes.problem(name, storage))
+        Stream.of(placement(), volumeKeys(), keysOfDisks(), nodes.problem(name, storage))
             .flatMap(Optional::stream)
             .toList();
     found.forEach(problems::add);
-    if (!found.isEmpty() || !storage.broken().isEmpty()) {
+    if (!found.isEmpty()
+        || !storage.broken().isEmpty()
+        || disks().filter(all -> !all.disks().broken().isEmpty()).isPresent()) {
       return failed(name);
     }
     SequencedMap<String, Fields> layers = new LinkedHashMap<>();
-    if (!storage.omits("size")) {
+    if (hasVolume()) {
       layers.put(ImpliedLayer.VOLUME.of(name), volume());
     }
     layers.put(ImpliedLayer.RESOURCE.of(name), resource(nodes.of(storage)));
+    if (disks().isPresent()) {
+      return disks().orElseThrow().over(layers);
+    }
     if (type().offers() != ProvidedKind.MACHINE) {
       layers.put(ImpliedLayer.FILE_SYSTEM.of(name), fileSystem());
     }
@@ -78,18 +83,49 @@ record StorageExpansion(String name, Fields storage, Draft draft, Problems probl
             .toList());
   }
 
+  private Optional<DiskExpansion> disks() {
+    return storage
+        .fields(ShortFormGrammar.DISKS)
+        .filter(disks -> !disks.byKey().isEmpty() || !disks.broken().isEmpty())
+        .map(disks -> new DiskExpansion(name, disks));
+  }
+
+  private boolean hasVolume() {
+    return !storage.omits("size")
+        || (disks().isPresent()
+            && below().stream().anyMatch(List.of(ProvidedKind.GROUP, ProvidedKind.POOL)::contains));
+  }
+
   private Fields volume() {
-    return ImpliedKeys.of(below().contains(ProvidedKind.POOL) ? "thin" : "lv", storage.at())
-        .copying(storage, "over", "on", "size", "nodes")
+    ImpliedKeys keys =
+        ImpliedKeys.of(below().contains(ProvidedKind.POOL) ? "thin" : "lv", storage.at())
+            .copying(storage, "over", "on");
+    return disks()
+        .map(disks -> keys.with("size", disks.backingSize().exactText()))
+        .orElse(keys)
+        .copying(storage, "size", "nodes")
         .fields();
+  }
+
+  private Optional<Problem> keysOfDisks() {
+    Fields workload = draft.layer(name);
+    return DiskExpansion.KEYS.stream()
+        .filter(key -> !workload.omits(key))
+        .findFirst()
+        .map(
+            key ->
+                problems
+                    .at(ProblemCode.SHORT_FORM_KEYS, workload.spot(key))
+                    .saw("'" + key + "' beside 'storage' in '" + name + "'", "")
+                    .correct("leave it out: 'disks' in 'storage' sets it"));
   }
 
   private Fields resource(List<String> nodes) {
     ImpliedKeys keys = ImpliedKeys.of("drbd", storage.at());
     keys =
-        storage.omits("size")
-            ? keys.copying(storage, "over", "nodes")
-            : keys.with("over", ImpliedLayer.VOLUME.of(name));
+        hasVolume()
+            ? keys.with("over", ImpliedLayer.VOLUME.of(name))
+            : keys.copying(storage, "over", "nodes");
     if (!nodes.isEmpty() && draft.nodeNames().contains(nodes.getFirst())) {
       keys = keys.with("prefer", nodes.getFirst());
     }
@@ -143,7 +179,10 @@ record StorageExpansion(String name, Fields storage, Draft draft, Problems probl
               .saw(seen, "a volume group, a thin pool, or a block device that is not replicated")
               .because("'storage' adds a DRBD resource of its own."));
     }
-    if (hasVolume && storage.omits("size")) {
+    if (hasVolume
+        && storage.omits("size")
+        && disks().isEmpty()
+        && !storage.broken().contains(ShortFormGrammar.DISKS)) {
       return Optional.of(
           problems
               .at(ProblemCode.SHORT_FORM_KEYS, storage.at())

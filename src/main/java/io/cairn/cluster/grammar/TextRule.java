@@ -137,9 +137,35 @@ public enum TextRule {
       _ -> true),
   DISK_OR_INSTALLER(
       "an image",
-      "debian/12, debian/13, or the absolute path on the node of a disk image that ends in .qcow2, .raw or .img, or"
-          + " of an installer ISO that ends in .iso",
-      "[Dd]ebian[/: -]1[23]|(?:/(?!\\.{1,2}/)[A-Za-z0-9_.+@-]+)+\\.(?:qcow2|raw|img|iso)",
+      "debian/12, debian/13, or the absolute path on the node of a disk image that ends in .qcow2, .raw, .img, .vmdk or"
+          + " .vhdx, of a disk in an OVA as in /srv/app.ova/disk1.vmdk, or of an installer ISO that ends in .iso",
+      "[Dd]ebian[/: -]1[23]|" + Patterns.DISK_FILE + "|" + Patterns.ISO_FILE,
+      _ -> true),
+  DISK_FILE(
+      "a disk image",
+      "the absolute path on the node of a file that ends in .qcow2, .raw, .img, .vmdk or .vhdx, or of a disk in an OVA as"
+          + " in /srv/app.ova/disk2.vmdk",
+      Patterns.DISK_FILE,
+      _ -> true),
+  ISO_FILE(
+      "an ISO image",
+      "the absolute path on the nodes of a file that ends in .iso",
+      Patterns.ISO_FILE,
+      _ -> true),
+  DISK_NAME(
+      "a disk name",
+      "at most 20 letters, digits, '_' and '-', beginning with a letter; not disk, drbd, vg, nvram or tpm",
+      "(?!(?:disk|drbd|vg|nvram|tpm)$)[A-Za-z][A-Za-z0-9_-]{0,19}",
+      _ -> true),
+  MAC(
+      "a MAC address",
+      "a unicast address of six bytes, as in 00:50:56:8a:12:34",
+      "(?!(?:00[:-]?){6}$)[0-9A-Fa-f][02468AaCcEe](?:[:-]?[0-9A-Fa-f]{2}){5}",
+      _ -> true),
+  UUID(
+      "a UUID",
+      "as in 4213a1b2-5c3d-4e6f-8a9b-0c1d2e3f4a5b",
+      "[0-9A-Fa-f]{8}(?:-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}",
       _ -> true),
   UNIT(
       "the name of a service unit",

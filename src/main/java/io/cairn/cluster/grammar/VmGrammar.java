@@ -3,16 +3,19 @@ package io.cairn.cluster.grammar;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.graph.Below;
-import io.cairn.graph.Firmware;
+import io.cairn.graph.FirstBoot;
 import io.cairn.graph.GuestNic;
 import io.cairn.graph.Layer;
 import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmType;
+import io.cairn.graph.VmVolumes;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NetworkName;
 import io.cairn.graph.net.Subnet;
 import io.cairn.graph.unit.Size;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The grammar of the virtual machine types. */
@@ -60,7 +63,8 @@ final class VmGrammar {
                       new Shape.Text(TextRule.ADDRESS),
                       "DHCP",
                       "The VM's IP address in that network.",
-                      "10.2.0.40")),
+                      "10.2.0.40"),
+                  VmHardwareGrammar.MAC),
               List.of()),
           "none",
           "Further NICs, each in another network. The default route stays on the NIC of `network`.",
@@ -71,6 +75,62 @@ final class VmGrammar {
           "ready as soon as it is running",
           "The check runs on the node; without a host it connects to the VM's `address`.",
           "80");
+
+  private static final Key IMAGES =
+      Key.optional(
+          "images",
+          new Shape.Named(TextRule.LAYER_NAME, new Shape.Text(TextRule.DISK_FILE)),
+          "the further disks start empty",
+          "The initial content of further disks, by the names of their volumes. It is written together with `image`.",
+          "{ web-data: /srv/import/web.ova/disk2.vmdk }");
+
+  private static final Key NVRAM_VOLUME =
+      Key.optional(
+          "nvram-volume",
+          new Shape.Text(TextRule.LAYER_NAME),
+          "set by `disks` in `storage`",
+          "The volume in `over` that holds the UEFI variables, and is no disk. It has 4M.",
+          "web-nvram");
+
+  private static final Key TPM_VOLUME =
+      Key.optional(
+          "tpm-volume",
+          new Shape.Text(TextRule.LAYER_NAME),
+          "set by `disks` in `storage`",
+          "The volume in `over` that holds the TPM's state, and is no disk. It has 16M.",
+          "web-tpm");
+
+  private static final Key DEDICATED =
+      Key.optional(
+          "dedicated",
+          new Shape.Flag(),
+          "true with `disks` in `storage`",
+          "Declares that the volumes in `over` are alone in a volume group over one DRBD resource. They are then snapshotted, backed up and destroyed as one.",
+          "true");
+
+  private static final Key CLOUD_INIT =
+      Key.optional(
+          "cloud-init",
+          new Shape.Flag(),
+          "true; false with `os: windows`",
+          "With `false` the VM gets no seed, and so keeps its own host name, network configuration and SSH host keys.",
+          "false");
+
+  private static final Key SSH_KEYS =
+      Key.optional(
+          "ssh-keys",
+          new Shape.ListOf(TextRule.USER_KEY),
+          "only those of the node",
+          "Further public keys that cloud-init authorizes at the first boot.",
+          "[ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl admin]");
+
+  private static final Key USER_DATA =
+      Key.optional(
+          "user-data",
+          new Shape.Text(TextRule.CONTENT),
+          "none",
+          "The [user data](../virtual-machines.md#images-and-cloud-init) for cloud-init, which applies it at the first boot.",
+          "\"#cloud-config\\npackages: [nginx]\\n\"");
 
   static final LayerType KVM =
       new LayerType(
@@ -87,7 +147,7 @@ final class VmGrammar {
                   LayerGrammar.overSeveral(
                       "The volume or DRBD resource that is the VM's disk, or the file system that holds its image file. A list of volumes gives the VM several disks, and it boots from the first.",
                       "r0"),
-                  ShortFormGrammar.blockStorage(),
+                  ShortFormGrammar.storageWithDisks(),
                   Key.required(
                       "image",
                       new Shape.Text(TextRule.DISK_OR_INSTALLER),
@@ -99,17 +159,27 @@ final class VmGrammar {
                       "the size of the image",
                       "Over a file system: the virtual size of the disk. The image file is sparse, and cannot shrink.",
                       "20G"),
-                  Key.optional(
-                      "firmware",
-                      Shape.Choice.of("bios", "uefi"),
-                      "bios",
-                      "The firmware. With `uefi` there is no Secure Boot, and the UEFI variables are reset at each start: the disk needs the boot loader `EFI/BOOT/BOOTX64.EFI`.",
-                      "uefi"),
+                  IMAGES,
+                  VmHardwareGrammar.OS,
+                  VmHardwareGrammar.FIRMWARE,
+                  VmHardwareGrammar.SECURE_BOOT,
+                  VmHardwareGrammar.TPM,
+                  VmHardwareGrammar.BUS,
+                  VmHardwareGrammar.CDROMS,
+                  VmHardwareGrammar.UUID,
                   MEMORY_KEY,
                   CPUS,
                   NETWORK,
                   ADDRESS,
+                  VmHardwareGrammar.MAC,
+                  VmHardwareGrammar.NIC_MODEL,
                   NICS,
+                  CLOUD_INIT,
+                  SSH_KEYS,
+                  USER_DATA,
+                  DEDICATED,
+                  NVRAM_VOLUME,
+                  TPM_VOLUME,
                   READY,
                   ReadyGrammar.timeout(),
                   TimeoutGrammar.start("5m"),
@@ -135,7 +205,7 @@ final class VmGrammar {
                   "A `size` for a disk that is a block device.",
                   "Several disks, unless they are volumes that are all local, or all over one DRBD resource.",
                   "A device that holds anything other than a partitioned disk.",
-                  "An image that is larger than the device.",
+                  "An image that is larger than the device, or that refers to a file in another directory.",
                   "An existing VM of the same name that Cairn did not define."),
               """
               r0:  { type: drbd, over: /dev/disk/by-id/virtio-store1, nodes: [node1, node2], prefer: node1 }
@@ -196,10 +266,10 @@ final class VmGrammar {
         name,
         over,
         by,
-        layer.word("firmware").filter(word -> word.text().equals("uefi")).isPresent()
-            ? Firmware.UEFI
-            : Firmware.BIOS,
+        VmHardwareGrammar.read(layer),
         FieldValues.text(layer, "image"),
+        volumes(layer),
+        cloudInit(layer),
         FieldValues.size(layer, "size"),
         FieldValues.size(layer, "memory").orElseGet(() -> Size.parse(MEMORY).orElseThrow()),
         layer.word("cpus").map(word -> Integer.parseInt(word.text())).orElse(1),
@@ -209,12 +279,41 @@ final class VmGrammar {
             .map(
                 nic ->
                     new GuestNic(
-                        new NetworkName(FieldValues.text(nic, "network")), address(nic), false))
+                        new NetworkName(FieldValues.text(nic, "network")),
+                        address(nic),
+                        VmHardwareGrammar.mac(nic),
+                        false))
             .toList(),
         ReadyGrammar.read(layer),
         TimeoutGrammar.read(layer),
         FieldValues.layer(layer, LayerGrammar.YIELDS),
         RehearsalGrammar.read(layer));
+  }
+
+  private static VmVolumes volumes(Value.Fields layer) {
+    Map<LayerName, String> images = new HashMap<>();
+    layer
+        .fields(IMAGES.name())
+        .ifPresent(
+            all ->
+                all.byKey()
+                    .keySet()
+                    .forEach(
+                        volume ->
+                            images.put(new LayerName(volume), FieldValues.text(all, volume))));
+    return new VmVolumes(
+        images,
+        FieldValues.layer(layer, NVRAM_VOLUME.name()),
+        FieldValues.layer(layer, TPM_VOLUME.name()),
+        FieldValues.isSet(layer, DEDICATED.name()));
+  }
+
+  private static Optional<FirstBoot> cloudInit(Value.Fields layer) {
+    return Optional.of(
+            new FirstBoot(
+                FieldValues.texts(layer, SSH_KEYS.name()).stream().map(String::strip).toList(),
+                layer.word(USER_DATA.name()).map(Value.Word::text)))
+        .filter(_ -> VmHardwareGrammar.hasCloudInit(layer));
   }
 
   private static Optional<Subnet> address(Value.Fields nic) {

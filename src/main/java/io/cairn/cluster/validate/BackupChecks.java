@@ -54,7 +54,7 @@ record BackupChecks(Draft draft, DraftStack stack, Problems problems) {
             .map(Value.Word::text)
             .filter(disk -> !isLeftOut(disk))
             .toList();
-    if (disks.size() > 1) {
+    if (disks.size() > 1 && !FieldValues.isSet(layer, "dedicated")) {
       problems.add(
           problems
               .at(ProblemCode.VM_DISKS_BACKUP, layer.spot("over"))

@@ -49,7 +49,9 @@ public final class Validator {
     new TimerChecks(draft, stack, problems).run();
     new YieldChecks(draft, stack, problems).run();
     new VmChecks(draft, problems).run();
+    new VmHardwareChecks(draft, problems).run();
     new VmDiskChecks(draft, stack, problems).run();
+    new VmVolumeChecks(draft, stack, problems).run();
     new SharedChecks(draft, problems).run();
     new GlusterChecks(draft, stack, problems).run();
     new FenceChecks(draft, stack, problems).run();

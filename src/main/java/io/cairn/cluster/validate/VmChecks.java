@@ -6,6 +6,7 @@ import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.diagnostic.ProblemCode;
+import io.cairn.graph.VirtualMachine;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -44,8 +45,12 @@ final class VmChecks {
   private void uefiInstaller(String name, Value.Fields layer) {
     layer
         .word("firmware")
-        .filter(firmware -> firmware.text().equals("uefi") && layer.omits("ready"))
-        .filter(_ -> FieldValues.text(layer, "image").endsWith(".iso"))
+        .filter(
+            firmware ->
+                firmware.text().equals("uefi")
+                    && layer.omits("ready")
+                    && layer.omits("nvram-volume"))
+        .filter(_ -> VirtualMachine.isInstaller(FieldValues.text(layer, "image")))
         .ifPresent(
             firmware ->
                 problems.add(
@@ -87,7 +92,7 @@ final class VmChecks {
                 below -> below != null && Draft.type(below).offers() == ProvidedKind.FILE_SYSTEM);
     layer
         .word("image")
-        .filter(image -> isFile && image.text().endsWith(".iso"))
+        .filter(image -> isFile && VirtualMachine.isInstaller(image.text()))
         .ifPresent(
             image ->
                 problems.add(

@@ -2,12 +2,14 @@ package io.cairn.cluster.validate;
 
 import io.cairn.cluster.grammar.Draft;
 import io.cairn.cluster.grammar.DraftStack;
+import io.cairn.cluster.grammar.FieldValues;
 import io.cairn.cluster.grammar.LayerType.ProvidedKind;
 import io.cairn.cluster.yaml.Problems;
 import io.cairn.cluster.yaml.Value;
 import io.cairn.diagnostic.ProblemCode;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The checks of a VM with several disks: they are volumes that are active on the same node. */
 record VmDiskChecks(Draft draft, DraftStack stack, Problems problems) {
@@ -79,6 +81,12 @@ record VmDiskChecks(Draft draft, DraftStack stack, Problems problems) {
         .orElse("the local '" + disk.text() + "'");
   }
 
+  private String serial(String vm, Value.Word disk) {
+    return FieldValues.isSet(draft.layer(vm), "dedicated")
+        ? disk.text().replaceFirst("^" + Pattern.quote(vm + "-"), "")
+        : disk.text();
+  }
+
   private void volumes(String name, List<Value.Word> disks) {
     for (Value.Word disk : disks) {
       ProvidedKind kind = Draft.type(draft.layer(disk.text())).offers();
@@ -90,12 +98,12 @@ record VmDiskChecks(Draft draft, DraftStack stack, Problems problems) {
                     "'%s', %s, among the disks of '%s'".formatted(disk.text(), kind.noun(), name),
                     "only volumes (lv, thin)")
                 .because("A VM over a file system or a DRBD resource has one disk."));
-      } else if (!disk.equals(disks.getFirst()) && disk.text().length() > LONGEST_SERIAL) {
+      } else if (!disk.equals(disks.getFirst()) && serial(name, disk).length() > LONGEST_SERIAL) {
         problems.add(
             problems
                 .at(ProblemCode.VM_DISKS, disk.at())
                 .saw(
-                    "a name of " + disk.text().length() + " characters",
+                    "a name of " + serial(name, disk).length() + " characters",
                     "at most " + LONGEST_SERIAL)
                 .because("The volume's name is the serial number of the disk."));
       }

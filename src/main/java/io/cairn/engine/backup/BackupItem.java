@@ -9,6 +9,7 @@ import io.cairn.graph.Layer;
 import io.cairn.graph.LayerTraits;
 import io.cairn.graph.Mobility;
 import io.cairn.graph.Neighbors;
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -19,8 +20,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A layer with a backup of its own: a file system with all its contents, the boot disk of a VM, or
- * a volume that is unused, exported by iSCSI, or a further disk of a VM.
+ * A layer with a backup of its own: a file system with all its contents, the boot disk of a VM or
+ * all its dedicated volumes, or a volume that is unused, exported by iSCSI, or a further disk of a
+ * VM.
  */
 record BackupItem(Layer layer) {
   /** The items among the layers, except those that the file excludes. */
@@ -39,7 +41,7 @@ record BackupItem(Layer layer) {
       case FILES -> cluster.above(layer).stream().noneMatch(GlusterLayer.class::isInstance);
       case NETWORK_FILES -> true;
       case BOOT_DISK -> !(below(layer, cluster) instanceof FileSystem);
-      case BLOCKS -> isInNoOtherBackup(layer, cluster);
+      case BLOCKS -> VmDisks.ownerOf(layer, cluster).isEmpty() && isInNoOtherBackup(layer, cluster);
       case NONE -> false;
     };
   }
@@ -146,9 +148,25 @@ record BackupItem(Layer layer) {
   String source(NodeName node, Context context) {
     return switch (LayerTraits.backupData(layer)) {
       case FILES, NETWORK_FILES -> mount().orElseThrow();
-      case BOOT_DISK -> context.devicesBelow(layer, node).getFirst().text();
+      case BOOT_DISK ->
+          VmDisks.dedicatedResource(layer, context.cluster())
+              .map(resource -> context.device(resource, node))
+              .orElseGet(() -> context.devicesBelow(layer, node).getFirst())
+              .text();
       case BLOCKS, NONE -> context.device(layer, node).text();
     };
+  }
+
+  /** Whether the backup is an archive of the volumes on its {@link #source}. */
+  boolean hasVolumes() {
+    return layer instanceof VirtualMachine vm && vm.volumes().isDedicated();
+  }
+
+  /** The arguments that tell the script what to back up. */
+  List<String> arguments(NodeName node, Context context) {
+    return hasVolumes()
+        ? List.of(source(node, context), "volumes")
+        : List.of(source(node, context));
   }
 
   /** The unit that is active exactly while the layer is active on the node. */

@@ -135,7 +135,12 @@ public final class BackupOperations {
         steps.add(
             Step.layer(layer.name(), verb + "-backup", node)
                 .says(says + source, "requested")
-                .runs(partOf(item.unit(context.cluster()), verb, layer.name().text(), source))
+                .runs(
+                    partOf(
+                        item.unit(context.cluster()),
+                        verb,
+                        layer.name().text(),
+                        item.arguments(node, context)))
                 .build());
       }
     }
@@ -147,23 +152,26 @@ public final class BackupOperations {
    * keep the device open: if Pacemaker moved the resource meanwhile, DRBD could not be demoted and
    * the node would be fenced. A scope keeps the caller's file descriptors (systemd-run(1)).
    */
-  private static Command partOf(String unit, String verb, String layer, String source) {
+  private static Command partOf(String unit, String verb, String layer, List<String> source) {
     // systemd-run removes one level of backslashes (bus_append_strv, src/shared/bus-unit-util.c)
     String escaped = unit.replace("\\", "\\\\");
-    return Command.exec(
-        "systemd-run",
-        "--quiet",
-        "--collect",
-        "--scope",
-        "--property=PartOf=" + escaped,
-        "--property=After=" + escaped,
-        "--property=TimeoutStopSec=1min",
-        "--",
-        "sh",
-        BackupScript.PATH,
-        verb,
-        layer,
-        source);
+    List<String> argv =
+        new ArrayList<>(
+            List.of(
+                "systemd-run",
+                "--quiet",
+                "--collect",
+                "--scope",
+                "--property=PartOf=" + escaped,
+                "--property=After=" + escaped,
+                "--property=TimeoutStopSec=1min",
+                "--",
+                "sh",
+                BackupScript.PATH,
+                verb,
+                layer));
+    argv.addAll(source);
+    return new Command.Exec(argv);
   }
 
   private static Command script(String... arguments) {
@@ -220,34 +228,57 @@ public final class BackupOperations {
         .build();
   }
 
-  /** Reads the backup to its end, and checks that it fits on the layer's device. */
-  public static Step find(Layer layer, NodeName node, String id, Context context) {
+  /**
+   * Reads the backup to its end, and checks that it fits on the layer's device.
+   *
+   * @param origin the layer of which the backup was made
+   */
+  public static Step find(
+      Layer layer, NodeName node, String id, LayerName origin, Context context) {
     String device = new BackupItem(layer).source(node, context);
     return Step.layer(layer.name(), "find-backup", node)
         .says("Read and verify the whole backup for " + device, "requested")
-        .runs(script("find", layer.name().text(), id, device))
+        .runs(onDevice("find", layer, id, device, origin))
         .build();
   }
 
-  /** Overwrites the device with a backup. */
-  public static Step write(Layer layer, NodeName node, String id, Context context) {
-    DevicePath device = new DevicePath(new BackupItem(layer).source(node, context));
+  /** Overwrites the device, or the dedicated volumes of a VM, with a backup. */
+  public static Step write(
+      Layer layer, NodeName node, String id, LayerName origin, Context context) {
+    BackupItem item = new BackupItem(layer);
+    DevicePath device = new DevicePath(item.source(node, context));
     Step.Builder step =
         Step.layer(layer.name(), "write-back", node)
-            .says("Overwrite " + device + " with the backup", "requested")
+            .says(
+                "Overwrite "
+                    + (item.hasVolumes() ? "the volumes on " : "")
+                    + device
+                    + " with the backup"
+                    + (origin.equals(layer.name()) ? "" : " of " + origin),
+                "requested")
             .mark(PlanSymbol.CHANGE)
             .effect(Effect.DESTRUCTIVE)
             .guard(
                 Guard.that(
                     device + " is a block device", "[ -b " + Shell.quote(device.text()) + " ]"));
-    Stream.concat(Stream.of(layer), context.cluster().lowerLayers(layer).stream())
+    Stream.concat(
+            VmDisks.dedicatedResource(layer, context.cluster()).stream(),
+            Stream.concat(Stream.of(layer), context.cluster().lowerLayers(layer).stream()))
         .map(each -> DeviceIdentity.guards(each, device))
         .filter(guards -> !guards.isEmpty())
         .findFirst()
         .ifPresent(guards -> guards.forEach(step::guard));
-    return step.guard(Guard.isClosed(device))
-        .runs(script("write", layer.name().text(), id, device.text()))
-        .build();
+    (item.hasVolumes() ? context.devicesBelow(layer, node) : List.of(device))
+        .forEach(each -> step.guard(Guard.isClosed(each)));
+    return step.runs(onDevice("write", layer, id, device.text(), origin)).build();
+  }
+
+  private static Command onDevice(
+      String verb, Layer layer, String id, String device, LayerName origin) {
+    String action = new BackupItem(layer).hasVolumes() ? verb + "-volumes" : verb;
+    return origin.equals(layer.name())
+        ? script(action, layer.name().text(), id, device)
+        : script(action, layer.name().text(), id, device, origin.text());
   }
 
   private static Guard isMounted(Layer layer) {

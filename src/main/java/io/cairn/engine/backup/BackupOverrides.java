@@ -63,6 +63,15 @@ record BackupOverrides(Context context, Backup backup) {
       String trial = trial(List.of(layer));
       variables.put("trial", trial);
       variables.put("encrypted", !trial.isEmpty() && isEncrypted(layer, node) ? "yes" : "");
+      if (layer instanceof VirtualMachine vm && item.hasVolumes()) {
+        VmDisks disks = new VmDisks(vm, context.cluster());
+        variables.put("boot", disks.nameOf(context.cluster().lowerLayers(vm).getFirst()));
+        vm.volumes()
+            .nvram()
+            .ifPresent(
+                volume ->
+                    variables.put("variables", disks.nameOf(context.cluster().layer(volume))));
+      }
       Layer user =
           VmDisks.userOf(layer, context.cluster())
               .filter(context.cluster().bottomUpOn(node)::contains)

@@ -260,7 +260,7 @@ record BackupPlanner(Context context, Backup backup) {
     Layer layer = item.layer();
     BackupUnits units =
         new BackupUnits(
-            item.name(), item.source(node, context), item.unit(cluster()), backup.schedule());
+            item.name(), item.arguments(node, context), item.unit(cluster()), backup.schedule());
     List<Command> commands = new ArrayList<>();
     List<String> why = new ArrayList<>();
     for (ManagedFile file : units.files()) {

@@ -21,6 +21,7 @@ import io.cairn.graph.ThinPool;
 import io.cairn.graph.ThinVolume;
 import io.cairn.graph.TopLayer;
 import io.cairn.graph.VirtualMachine;
+import io.cairn.graph.VmDisks;
 import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -285,6 +286,8 @@ record BackupRules(Context context, Backup backup) {
       case LogicalVolume _, ThinVolume _ -> true;
       case FileSystem files when files.format() == FileSystemFormat.BTRFS -> true;
       case FileSystem files when files.format() == FileSystemFormat.GFS2 -> false;
+      case VirtualMachine vm when vm.volumes().isDedicated() ->
+          hasSnapshots(VmDisks.dedicatedResource(vm, cluster).orElseThrow(), cluster);
       case FileSystem _, Drbd _, VirtualMachine _ ->
           hasSnapshots(cluster.lowerLayers(layer), cluster);
       case ExistingLayer _, Partition _, Raid _, Luks _, VolumeGroup _, ThinPool _, TopLayer _ ->

@@ -13,7 +13,7 @@ final class BackupScript {
   static final String PATH = "/usr/local/lib/cairn/backup.sh";
 
   static final String TEXT =
-      Stream.of("repository.sh", "backup.sh", "shared.sh", "restore.sh", "main.sh")
+      Stream.of("repository.sh", "backup.sh", "shared.sh", "restore.sh", "volumes.sh", "main.sh")
           .map(BackupScript::part)
           .collect(Collectors.joining());
 

@@ -5,6 +5,7 @@ import io.cairn.contract.systemd.Units;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.policy.BackupSchedule;
 import io.cairn.shell.Script;
+import io.cairn.shell.Shell;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,10 +14,10 @@ import java.util.stream.Collectors;
  * The timer and the service that back up one layer. They run on its active node: after a failover
  * the next backup comes from the other node.
  *
- * @param source the mount point or device to read
+ * @param source the {@link BackupItem#arguments}
  * @param unit the unit that is active exactly while the layer is
  */
-record BackupUnits(LayerName layer, String source, String unit, BackupSchedule schedule) {
+record BackupUnits(LayerName layer, List<String> source, String unit, BackupSchedule schedule) {
   /** While the service waits to be restarted, its timer does not start it (systemd.timer(5)). */
   private static final Duration LONGEST_RETRY = Duration.ofMinutes(30);
 
@@ -85,7 +86,7 @@ record BackupUnits(LayerName layer, String source, String unit, BackupSchedule s
         .withShell("layer", layer)
         .withShell("unit", unit)
         .withShell("script", BackupScript.PATH)
-        .with("source", source)
+        .withShell("source", Shell.join(source))
         .withShell("minutes", Math.max(1, schedule.shortestInterval(LONGEST_RETRY).toMinutes()))
         .text();
   }

@@ -18,6 +18,7 @@ import io.cairn.graph.ThinPool;
 import io.cairn.graph.ThinVolume;
 import io.cairn.graph.TopLayer;
 import io.cairn.graph.VirtualMachine;
+import io.cairn.graph.VmDisks;
 import io.cairn.graph.VolumeGroup;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.policy.Backup;
@@ -68,6 +69,8 @@ record SnapshotSpace(Context context, Backup backup, NodeName node) {
           when files.format() == FileSystemFormat.BTRFS
               || files.format() == FileSystemFormat.GFS2 ->
           Stream.of();
+      case VirtualMachine vm when vm.volumes().isDedicated() ->
+          VmDisks.dedicatedResource(vm, context.cluster()).stream().flatMap(this::thickVolumes);
       // further disks have backups of their own
       case VirtualMachine _ -> below(layer).limit(1).flatMap(this::thickVolumes);
       case FileSystem _, Drbd _ -> below(layer).flatMap(this::thickVolumes);

@@ -3,14 +3,17 @@ package io.cairn.engine.machine;
 import io.cairn.contract.step.Command;
 import io.cairn.contract.step.ManagedFile;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.FirstBoot;
 import io.cairn.graph.GuestNic;
 import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.net.Subnet;
 import io.cairn.shell.Script;
+import io.cairn.shell.Shell;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The seed that cloud-init in a VM reads at boot (documentation of cloud-init, "NoCloud"): host
@@ -21,17 +24,45 @@ record CloudInitSeed(VirtualMachine layer, Cluster cluster) {
     return new VmPaths(layer);
   }
 
-  /** The files that follow from the cluster file. */
+  /** The files that follow from the cluster file; none without cloud-init. */
   List<ManagedFile> files() {
-    return List.of(
-        ManagedFile.whole(paths().metaData(), metaData()),
-        ManagedFile.whole(paths().networkConfig(), networkConfig()));
+    return layer.cloudInit().stream()
+        .flatMap(
+            settings ->
+                Stream.concat(
+                    Stream.of(
+                        ManagedFile.whole(paths().metaData(), metaData() + firstBoot(settings)),
+                        ManagedFile.whole(paths().networkConfig(), networkConfig())),
+                    settings
+                        .userData()
+                        .map(
+                            text -> ManagedFile.verbatim(paths().userData(), text).withMode("0600"))
+                        .stream()))
+        .toList();
   }
 
-  /** A digest of the files: the VM reads them only at boot, so a change needs a restart. */
+  /**
+   * A digest of the settings that the VM reads at each boot, so that a change needs a restart.
+   * Those for the first boot do not count.
+   */
   String digest() {
-    String all = files().stream().map(ManagedFile::text).collect(Collectors.joining());
+    if (layer.cloudInit().isEmpty()) {
+      return "nothing";
+    }
+    String all =
+        ManagedFile.whole(paths().metaData(), metaData()).text()
+            + ManagedFile.whole(paths().networkConfig(), networkConfig()).text();
     return UUID.nameUUIDFromBytes(all.getBytes(StandardCharsets.UTF_8)).toString();
+  }
+
+  /** The comment makes the seed be packed again when the user data is removed. */
+  private static String firstBoot(FirstBoot settings) {
+    String keys =
+        settings.sshKeys().stream()
+            .map(key -> "  - '" + key.replace("'", "''") + "'\n")
+            .collect(Collectors.joining());
+    return (keys.isEmpty() ? "" : "public-keys:\n" + keys)
+        + (settings.userData().isPresent() ? "# with user data\n" : "");
   }
 
   // another instance-id would make it a new instance, with new SSH host keys; a host name has
@@ -75,6 +106,12 @@ record CloudInitSeed(VirtualMachine layer, Cluster cluster) {
             .orElse("");
   }
 
+  /** The user's settings override those of the vendor data (cloud-init, "Vendor-data"). */
+  private String addUserData() {
+    return "umask 077; mv \"$work/user-data\" \"$work/vendor-data\"; cp -- %s \"$work\""
+        .formatted(Shell.quote(paths().userData()));
+  }
+
   /**
    * Packs the seed image, adding the node's name servers and the SSH keys of root and of Cairn's
    * login user. Keys with options are left out, because they are restricted.
@@ -92,6 +129,9 @@ record CloudInitSeed(VirtualMachine layer, Cluster cluster) {
                 layer.address().isPresent()
                     ? "[ -z \"$servers\" ] || echo \"    nameservers: { addresses: [$servers] }\" >> \"$work/network-config\""
                     : ":")
+            .withShell(
+                "addUserData",
+                layer.cloudInit().flatMap(FirstBoot::userData).isPresent() ? addUserData() : ":")
             .with("seed", paths().seed())
             .text()
             .stripTrailing());

@@ -28,7 +28,13 @@ record DiskGrowth(VirtualMachine layer, NodeName node, Context context) {
     VmPaths paths = new VmPaths(layer);
     VmDisk boot = VmDisk.of(layer, node, context);
     List<Step> steps = new ArrayList<>();
-    Disk first = new Disk("grow", "vda", boot.path(), paths.size(), boot.measured());
+    Disk first =
+        new Disk(
+            "grow",
+            DomainXml.target(layer.hardware().bus(), 0),
+            boot.path(),
+            paths.size(),
+            boot.measured());
     seen.size()
         .flatMap(has -> boot.size().flatMap(size -> step(first, has, size)))
         .ifPresent(steps::add);

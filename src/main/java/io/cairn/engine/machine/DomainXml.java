@@ -1,23 +1,37 @@
 package io.cairn.engine.machine;
 
 import io.cairn.graph.Cluster;
+import io.cairn.graph.Firmware;
 import io.cairn.graph.GuestNic;
 import io.cairn.graph.VirtualMachine;
+import io.cairn.graph.VmHardware;
+import io.cairn.graph.name.DevicePath;
+import io.cairn.graph.name.LayerName;
 import io.cairn.shell.Script;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The libvirt definition of a VM (its documentation, "Domain XML format").
  *
- * <p>Names, paths and interfaces are not escaped: their types allow no character that has a meaning
- * in XML.
+ * <p>Only the paths of CDs are escaped: the other types allow no character that has a meaning in
+ * XML.
  *
  * @param disk the VM's boot disk on that node
+ * @param devices the device of each volume on that node
  * @param hasKvm whether that node has KVM; otherwise QEMU emulates the CPU
  */
 record DomainXml(
-    VirtualMachine layer, Cluster cluster, VmDisk disk, List<FurtherDisk> further, boolean hasKvm) {
+    VirtualMachine layer,
+    Cluster cluster,
+    VmDisk disk,
+    List<FurtherDisk> further,
+    Function<LayerName, DevicePath> devices,
+    boolean hasKvm) {
   /**
    * Needed even for a headless VM: Debian 13's cloud image uses GRUB's terminal gfxterm (package
    * grub-cloud-amd64), and without a video device it hangs at "Booting Debian GNU/Linux".
@@ -37,8 +51,18 @@ record DomainXml(
           </graphics>
       """;
 
-  // cache none: data that the VM has flushed is on the disk, and on the other replica. The seed is
-  // a disk as well, because cloud kernels have no CD-ROM driver.
+  /** libvirt's name for the drive with that index, as in {@code vda} or {@code sdaa}. */
+  static String target(VmHardware.Bus bus, int index) {
+    return (bus == VmHardware.Bus.SATA ? "sd" : "vd")
+        + (index < 26 ? "" : "a")
+        + (char) ('a' + index % 26);
+  }
+
+  static String word(VmHardware.Bus bus) {
+    return bus.name().toLowerCase(Locale.ROOT);
+  }
+
+  // cache none: data that the VM has flushed is on the disk, and on the other replica
   String text() {
     return Script.of(
             """
@@ -57,19 +81,12 @@ record DomainXml(
               <features>
                 <acpi/>
                 <apic/>
-              </features>
-            @cpuMode@  <clock offset='utc'/>
-              <devices>
+            @features@  </features>
+            @cpu@@clock@  <devices>
                 @disk@
-                  <target dev='vda' bus='virtio'/>
+                  <target dev='@target@' bus='@bus@'/>
                 </disk>
-                <disk type='file' device='disk'>
-                  <driver name='qemu' type='raw'/>
-                  <source file='@seed@'/>
-                  <target dev='vdb' bus='virtio'/>
-                  <readonly/>
-                </disk>
-            @further@@display@@nic@    <serial type='pty'/>
+            @seed@@further@@cdroms@@display@@nic@@tpm@    <serial type='pty'/>
                 <console type='pty'/>
                 <channel type='unix'>
                   <target type='virtio' name='org.qemu.guest_agent.0'/>
@@ -85,36 +102,115 @@ record DomainXml(
         .withShell("uuid", new VmPaths(layer).id(cluster))
         .withShell("memory", layer.memory().bytes())
         .withShell("cpus", layer.cpus())
-        .withShell("cpuMode", hasKvm ? "  <cpu mode='host-passthrough'/>\n" : "")
+        .withShell("features", features())
+        .withShell("cpu", cpu())
+        .withShell("clock", isForWindows() ? WindowsXml.clock(hasKvm) : "  <clock offset='utc'/>\n")
         .withShell("disk", disk.source())
-        .withShell("loader", Ovmf.elements(layer))
+        .withShell("target", target(bus(), 0))
+        .withShell("bus", word(bus()))
+        .withShell("loader", Ovmf.elements(layer, layer.volumes().nvram().map(devices)))
         .withShell(
-            "further", further.stream().map(FurtherDisk::element).collect(Collectors.joining()))
-        .withShell("seed", new VmPaths(layer).seed())
+            "further",
+            further.stream().map(each -> each.element(bus())).collect(Collectors.joining()))
+        .withShell("seed", layer.cloudInit().isPresent() ? seed() : "")
         .withShell("nic", layer.nics().stream().map(this::nic).collect(Collectors.joining()))
         .withShell("seedDigest", new CloudInitSeed(layer, cluster).digest())
         .withShell("bootCd", hasInstaller() ? "    <boot dev='cdrom'/>\n" : "")
-        .withShell("display", hasInstaller() ? installer() : SCREEN + VIDEO)
+        .withShell("cdroms", cdroms())
+        .withShell(
+            "display",
+            SCREEN + VIDEO + (hasTablet() ? "    <input type='tablet' bus='usb'/>\n" : ""))
+        .withShell("tpm", layer.hardware().hasTpm() ? tpm() : "")
         .text();
   }
 
+  private VmHardware.Bus bus() {
+    return layer.hardware().bus();
+  }
+
+  private boolean isForWindows() {
+    return layer.hardware().isForWindows();
+  }
+
   private boolean hasInstaller() {
-    return VmImage.of(layer.image()) instanceof VmImage.Installer;
+    return VirtualMachine.isInstaller(layer.image());
+  }
+
+  /** Without a tablet, the pointer of a graphical desktop does not follow that of the viewer. */
+  private boolean hasTablet() {
+    return hasInstaller() || layer.cloudInit().isEmpty() || isForWindows();
+  }
+
+  /** Only in System Management Mode may the guest write to the variables of Secure Boot. */
+  private String features() {
+    return (isForWindows() && hasKvm ? WindowsXml.HYPERV : "")
+        + (layer.hardware().firmware() == Firmware.SECURE_BOOT ? "    <smm state='on'/>\n" : "");
+  }
+
+  private String cpu() {
+    String mode = hasKvm ? " mode='host-passthrough'" : "";
+    if (isForWindows()) {
+      return "  <cpu%s>\n%s  </cpu>\n".formatted(mode, WindowsXml.topology(layer.cpus()));
+    }
+    return hasKvm ? "  <cpu%s/>\n".formatted(mode) : "";
+  }
+
+  // a disk, because cloud kernels have no CD-ROM driver; on virtio, because a SATA disk cannot be
+  // read-only
+  private String seed() {
+    return """
+            <disk type='file' device='disk'>
+              <driver name='qemu' type='raw'/>
+              <source file='%s'/>
+              <target dev='vdb' bus='virtio'/>
+              <readonly/>
+            </disk>
+        """
+        .formatted(new VmPaths(layer).seed());
   }
 
   // the disk is first in the boot order: it is not bootable until the installer has finished. The
-  // VM also starts without the CD
-  private String installer() {
+  // VM also starts without a CD
+  private String cdroms() {
+    List<String> images =
+        Stream.concat(
+                Stream.of(layer.image()).filter(VirtualMachine::isInstaller),
+                layer.hardware().cdroms().stream())
+            .toList();
+    int first = bus() == VmHardware.Bus.SATA ? further.size() + 2 : 0;
+    return IntStream.range(0, images.size())
+        .mapToObj(
+            index ->
+                """
+                    <disk type='file' device='cdrom'>
+                      <driver name='qemu' type='raw'/>
+                      <source file='%s' startupPolicy='optional'/>
+                      <target dev='%s' bus='sata'/>
+                      <readonly/>
+                    </disk>
+                """
+                    .formatted(
+                        escaped(images.get(index)), target(VmHardware.Bus.SATA, first + index)))
+        .collect(Collectors.joining());
+  }
+
+  private static String escaped(String text) {
+    return text.replace("&", "&amp;").replace("<", "&lt;").replace("'", "&apos;");
+  }
+
+  /**
+   * machine.sh reads the processing instruction, and mounts that volume where libvirt keeps the
+   * state. A comment could not hold a name with two hyphens.
+   */
+  private String tpm() {
     return """
-            <disk type='file' device='cdrom'>
-              <driver name='qemu' type='raw'/>
-              <source file='%s' startupPolicy='optional'/>
-              <target dev='sda' bus='sata'/>
-              <readonly/>
-            </disk>
-        %s    <input type='tablet' bus='usb'/>
+            <?cairn-tpm %s %s ?>
+            <tpm model='tpm-crb'>
+              <backend type='emulator' version='2.0' persistent_state='yes'/>
+            </tpm>
         """
-        .formatted(layer.image(), SCREEN + VIDEO);
+        .formatted(
+            devices.apply(layer.volumes().tpm().orElseThrow()), new VmPaths(layer).tpm(cluster));
   }
 
   private String nic(GuestNic nic) {
@@ -122,10 +218,12 @@ record DomainXml(
             <interface type='bridge'>
               <mac address='%s'/>
               <source bridge='%s'/>
-              <model type='virtio'/>
+              <model type='%s'/>
             </interface>
         """
         .formatted(
-            nic.mac(layer.name(), cluster), cluster.network(nic.network()).bridge().orElseThrow());
+            nic.mac(layer.name(), cluster),
+            cluster.network(nic.network()).bridge().orElseThrow(),
+            layer.hardware().nicModel());
   }
 }

@@ -173,7 +173,8 @@ record FileDisk(VirtualMachine layer, FileSystem below, NodeName node, Context c
   }
 
   private String ofImage() {
-    return VmImage.of(layer.image()).find(layer.by())
+    return VmImage.FUNCTIONS
+        + VmImage.of(layer.image()).open(layer.by())
         + "\n"
         + layer
             .size()
@@ -183,12 +184,12 @@ record FileDisk(VirtualMachine layer, FileSystem below, NodeName node, Context c
                     [ "$size" -le %1$d ] || { echo "$image is a disk of $size bytes, and 'size' says %1$d" >&2; exit 1; }
                     """
                         .formatted(size.bytes()))
-            .orElse("")
-        + "progress \"writing $image\"\n";
+            .orElse("");
   }
 
   private String copy() {
-    return "qemu-img convert -f \"$format\" -O qcow2 -- \"$image\" %s.new\n".formatted(quoted())
+    return "convert_image --image-opts -O qcow2 -- \"$(image_options '')\" %s.new\n"
+            .formatted(quoted())
         + layer
             .size()
             .map(

@@ -7,6 +7,7 @@ import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
 import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
+import io.cairn.graph.VmHardware;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -17,21 +18,24 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A volume that is a disk of a KVM guest besides its boot disk. Cairn never writes to it.
+ * A volume that is a disk of a KVM guest besides its boot disk.
  *
- * @param volume its name, which is also the serial number that the guest sees
+ * @param serial the serial number that the guest sees
  * @param target libvirt's name for the disk, as in {@code vdc}
  */
-record FurtherDisk(LayerName volume, String target, DevicePath device) {
-  /** The further disks on that node, from vdc on: vdb is the cloud-init seed. */
+record FurtherDisk(LayerName volume, String serial, String target, DevicePath device) {
+  /** The further disks on that node, from the third name on: vdb is the cloud-init seed. */
   static List<FurtherDisk> of(VirtualMachine layer, NodeName node, Context context) {
-    List<Layer> volumes = VmDisks.further(layer, context.cluster());
+    VmDisks disks = new VmDisks(layer, context.cluster());
+    List<Layer> volumes =
+        disks.further().stream().filter(volume -> layer.volumes().isDisk(volume.name())).toList();
     return IntStream.range(0, volumes.size())
         .mapToObj(
             index ->
                 new FurtherDisk(
                     volumes.get(index).name(),
-                    "vd" + (char) ('c' + index),
+                    disks.nameOf(volumes.get(index)),
+                    DomainXml.target(layer.hardware().bus(), index + 2),
                     context.device(volumes.get(index), node)))
         .toList();
   }
@@ -40,19 +44,19 @@ record FurtherDisk(LayerName volume, String target, DevicePath device) {
   static List<FurtherDisk> detached(
       VirtualMachine layer, NodeName node, VmFacts seen, Context context) {
     return of(layer, node, context).stream()
-        .filter(disk -> seen.isUp() && !seen.serials().contains(disk.volume.text()))
+        .filter(disk -> seen.isUp() && !seen.serials().contains(disk.serial))
         .toList();
   }
 
   /** The disk's element in the domain XML. */
-  String element() {
+  String element(VmHardware.Bus bus) {
     return """
             %s
-              <target dev='%s' bus='virtio'/>
+              <target dev='%s' bus='%s'/>
               <serial>%s</serial>
             </disk>
         """
-        .formatted(DeviceDisk.source(device), target, volume);
+        .formatted(DeviceDisk.source(device), target, DomainXml.word(bus), serial);
   }
 
   /** The node itself may still have the volume mounted, from an earlier use. */

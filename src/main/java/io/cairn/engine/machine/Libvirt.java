@@ -11,9 +11,9 @@ import io.cairn.graph.VmDisks;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** QEMU with KVM, run by libvirt. */
 record Libvirt(VirtualMachine layer, Cluster cluster) implements Hypervisor {
@@ -21,10 +21,16 @@ record Libvirt(VirtualMachine layer, Cluster cluster) implements Hypervisor {
 
   /** The packages that run the VM; socat carries a live migration. */
   static List<String> packages(VirtualMachine layer) {
-    return Stream.concat(
-            Stream.of("libvirt-daemon-system", "libvirt-clients", "qemu-system-x86", "socat"),
-            layer.firmware() == Firmware.UEFI ? Stream.of(Ovmf.PACKAGE) : Stream.empty())
-        .toList();
+    List<String> packages =
+        new ArrayList<>(
+            List.of("libvirt-daemon-system", "libvirt-clients", "qemu-system-x86", "socat"));
+    if (layer.hardware().firmware() != Firmware.BIOS) {
+      packages.add(Ovmf.PACKAGE);
+    }
+    if (layer.hardware().hasTpm()) {
+      packages.addAll(List.of("swtpm", "swtpm-tools", "e2fsprogs"));
+    }
+    return List.copyOf(packages);
   }
 
   private VmPaths paths() {
@@ -57,6 +63,7 @@ record Libvirt(VirtualMachine layer, Cluster cluster) implements Hypervisor {
                     cluster,
                     VmDisk.of(layer, node, context),
                     FurtherDisk.of(layer, node, context),
+                    volume -> context.device(cluster.layer(volume), node),
                     seen.hasProcessor())
                 .text()),
         List.of());
@@ -90,13 +97,15 @@ record Libvirt(VirtualMachine layer, Cluster cluster) implements Hypervisor {
             .formatted(layer.name(), paths().id(cluster)));
   }
 
+  /** With {@code --nvram}, libvirt would unlink the path of the volume with the UEFI variables. */
   @Override
   public String forget() {
     return """
     if [ "$(virsh --connect=qemu:///system domuuid -- %1$s 2> /dev/null | head -n 1)" = %2$s ]; then
-      %3$sundefine --nvram --managed-save --snapshots-metadata --checkpoints-metadata -- %1$s
-    fi"""
-        .formatted(layer.name(), paths().id(cluster), VIRSH);
+      %3$sundefine --keep-nvram --managed-save --snapshots-metadata --checkpoints-metadata -- %1$s
+    fi
+    { chattr -i %4$s; rmdir %4$s; } 2> /dev/null || true"""
+        .formatted(layer.name(), paths().id(cluster), VIRSH, paths().tpm(cluster));
   }
 
   @Override
@@ -130,13 +139,13 @@ record Libvirt(VirtualMachine layer, Cluster cluster) implements Hypervisor {
     return """
 
         sed -n 's/^ *<serial>\\(.*\\)<.serial>.*/serial \\1/p' /run/libvirt/qemu/%s.xml 2> /dev/null
-        for file in %s-vd?; do size=$(cat "$file" 2> /dev/null) && echo "size-${file##*-} $size"; done"""
+        for file in %s-?d?; do size=$(cat "$file" 2> /dev/null) && echo "size-${file##*-} $size"; done"""
         .formatted(layer.name(), paths().size());
   }
 
   @Override
   public String unbooted() {
-    return "[ -z \"$status\" ] || qemu_unbooted \"${status#* }\" /run/libvirt/qemu/%s.xml"
+    return "[ -z \"$status\" ] || qemu_unbooted \"${status#* }\" /run/libvirt/qemu/%1$s.xml /run/cairn/machines/%1$s.written"
         .formatted(layer.name());
   }
 

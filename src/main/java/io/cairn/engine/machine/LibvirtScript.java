@@ -3,6 +3,7 @@ package io.cairn.engine.machine;
 import io.cairn.contract.step.ManagedFile;
 import io.cairn.contract.step.StepWarning;
 import io.cairn.contract.timeout.TimeLimits;
+import io.cairn.graph.VmVolumes;
 import io.cairn.shell.Script;
 
 /**
@@ -25,6 +26,12 @@ final class LibvirtScript {
   private static final String TEXT =
       Script.resource(LibvirtScript.class, "machine.sh")
           .with("timeout", TimeLimits.GUEST_STOP)
+          .with("mark", DiskImages.MARK)
+          .withShell(
+              "state",
+              Script.resource(LibvirtScript.class, "machine-state.sh")
+                  .with("nvramSize", VmVolumes.NVRAM_SIZE.bytes())
+                  .text())
           .withShell(
               "warnOfFreeze",
               StepWarning.shell(

@@ -67,6 +67,9 @@ sealed interface VmDiskContent {
       if (lines.isEmpty() || lines.getFirst().startsWith("closed")) {
         return new Unknown("cannot be read yet");
       }
+      if (lines.contains("begun")) {
+        return new Begun();
+      }
       boolean beginsWithZeros = lines.contains("zeros");
       if (!beginsWithZeros && value(lines, "PTTYPE").isPresent()) {
         return new Whole();

@@ -76,7 +76,7 @@ record VmFacts(
 
   private static Map<String, Size> furtherSizes(List<String> lines) {
     return lines.stream()
-        .filter(line -> line.matches("size-vd[c-z] \\d{1,18}"))
+        .filter(line -> line.matches("size-[sv]d[c-z] \\d{1,18}"))
         .map(line -> line.split("[- ]"))
         .collect(
             Collectors.toUnmodifiableMap(

@@ -5,6 +5,7 @@ import io.cairn.contract.LayerSizes;
 import io.cairn.contract.Resizing;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.FileSystem;
+import io.cairn.graph.Layer;
 import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
 import io.cairn.graph.name.LayerName;
@@ -70,10 +71,15 @@ record VmGuide(VirtualMachine layer, Cluster cluster) implements LayerGuide {
 
   @Override
   public Resizing growing() {
-    if (!VmDisks.further(layer, cluster).isEmpty()) {
+    List<LayerName> disks =
+        cluster.lowerLayers(layer).stream()
+            .map(Layer::name)
+            .filter(layer.volumes()::isDisk)
+            .toList();
+    if (!VmDisks.further(layer, cluster).isEmpty() && disks.size() > 1) {
       return new Resizing.Never(
-          cluster.lowerLayers(layer).stream()
-              .map(disk -> disk.name().text())
+          disks.stream()
+              .map(LayerName::text)
               .collect(Collectors.joining(", ", "has several disks: grow one of ", ".")));
     }
     return hasFile()

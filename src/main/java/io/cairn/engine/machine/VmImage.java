@@ -1,10 +1,14 @@
 package io.cairn.engine.machine;
 
+import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmType;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The source of the initial content of a VM's disk. */
@@ -15,13 +19,19 @@ sealed interface VmImage {
   /** The cache of downloaded images. */
   String CACHE = "/var/cache/cairn/images";
 
-  /** The suffix of an installer's CD image. */
-  String INSTALLER = ".iso";
+  /** The shell functions that inspect and convert images. */
+  String FUNCTIONS = Script.resource(VmImage.class, "open-image.sh").text();
+
+  Pattern IN_ARCHIVE = Pattern.compile("(/.+?\\.(?:ova|OVA))/(.+)");
 
   Map<String, String> SUITES = Map.of("debian/12", "bookworm", "debian/13", "trixie");
 
-  /** A file on the node. */
-  record File(String path) implements VmImage {}
+  /**
+   * A file on the node.
+   *
+   * @param member the disk in that file, if it is an OVA archive; otherwise empty
+   */
+  record File(String path, String member) implements VmImage {}
 
   /** An installer's CD: the disk is empty at first, and the VM boots from the CD. */
   record Installer(String path) implements VmImage {}
@@ -31,10 +41,23 @@ sealed interface VmImage {
 
   /** Parses the value of {@code image} in the cluster file. */
   static VmImage of(String word) {
-    if (word.endsWith(INSTALLER)) {
+    if (VirtualMachine.isInstaller(word)) {
       return new Installer(word);
     }
-    return word.startsWith("/") ? new File(word) : new Debian(word);
+    Matcher inArchive = IN_ARCHIVE.matcher(word);
+    if (inArchive.matches()) {
+      return new File(inArchive.group(1), inArchive.group(2));
+    }
+    return word.startsWith("/") ? new File(word, "") : new Debian(word);
+  }
+
+  /** The file that must be on the node; none for a download. */
+  default Optional<String> requiredFile() {
+    return switch (this) {
+      case File(var path, var _) -> Optional.of(path);
+      case Installer(var path) -> Optional.of(path);
+      case Debian _ -> Optional.empty();
+    };
   }
 
   /** False if the image's kernel is known to need PVH; see {@link XenMode}. */
@@ -52,26 +75,15 @@ sealed interface VmImage {
   }
 
   /**
-   * Shell that sets {@code image} to the path, and {@code format} and {@code size} as qemu-img(1)
-   * reports them; it downloads the image first if needed.
+   * Shell that calls {@code open_image} of {@link #FUNCTIONS}; it downloads the image if needed.
    */
-  default String find(VmType by) {
-    String path =
-        switch (this) {
-          case File(var file) -> "image=" + Shell.quote(file);
-          case Installer _ -> throw new IllegalStateException("a CD is never written onto a disk");
-          case Debian(var release) -> fetch(release, variant(by));
-        };
-    return path + "\n" + MEASURE;
+  default String open(VmType by) {
+    return switch (this) {
+      case File(var file, var member) -> "open_image " + Shell.join(List.of(file, member));
+      case Installer _ -> throw new IllegalStateException("a CD is never written onto a disk");
+      case Debian(var release) -> fetch(release, variant(by)) + "\nopen_image \"$image\" ''";
+    };
   }
-
-  // only keys indented by four spaces describe the image itself, not its child nodes
-  String MEASURE =
-      """
-      told() { qemu-img info --output=json -- "$image" | sed -n "s/^    \\"$1\\": \\"*\\([a-z0-9]*\\).*/\\1/p"; }
-      format=$(told format)
-      case $format in qcow2 | raw) ;; *) echo "$image is ${format:-of an unknown format}; expected qcow2 or raw" >&2; exit 1 ;; esac
-      size=$(told virtual-size)""";
 
   /** "generic" has Debian's ordinary kernel, "genericcloud" its cloud kernel. */
   private String variant(VmType by) {

@@ -46,9 +46,7 @@ record VmLifecycle(VirtualMachine layer, NodeName node, Context context) {
     disk.isTheOneMeant().forEach(step::guard);
     FurtherDisk.of(layer, node, context)
         .forEach(further -> further.isAttachable().forEach(step::guard));
-    // the disk is complete: a stale creation marker would allow overwriting its data later
     return step.guard(disk.isWhole())
-        .runs(new VmPaths(layer).begun().end())
         .runs(before)
         .runs(
             Command.script(

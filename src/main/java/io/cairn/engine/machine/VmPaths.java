@@ -1,6 +1,5 @@
 package io.cairn.engine.machine;
 
-import io.cairn.contract.step.CreationMarker;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.VirtualMachine;
 import java.nio.charset.StandardCharsets;
@@ -10,9 +9,8 @@ import java.util.UUID;
 record VmPaths(VirtualMachine layer) {
   /** The VM's UUID, the same on every node. */
   String id(Cluster cluster) {
-    return UUID.nameUUIDFromBytes(
-            (cluster.name() + "/" + layer.name()).getBytes(StandardCharsets.UTF_8))
-        .toString();
+    byte[] names = (cluster.name() + "/" + layer.name()).getBytes(StandardCharsets.UTF_8);
+    return layer.hardware().uuid().orElseGet(() -> UUID.nameUUIDFromBytes(names).toString());
   }
 
   String directory() {
@@ -52,8 +50,12 @@ record VmPaths(VirtualMachine layer) {
     };
   }
 
-  /** The marker that exists while the image is being written to the disk. */
-  CreationMarker begun() {
-    return new CreationMarker(directory() + "/started");
+  String userData() {
+    return directory() + "/user-data";
+  }
+
+  /** The directory in which libvirt keeps the TPM's state (its src/qemu/qemu_tpm.c). */
+  String tpm(Cluster cluster) {
+    return "/var/lib/libvirt/swtpm/" + id(cluster);
   }
 }

@@ -21,6 +21,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The planner for one VM on one node. */
 record VmPlanner(VirtualMachine layer, NodeName node, Context context, NodeFacts survey) {
@@ -149,7 +151,8 @@ record VmPlanner(VirtualMachine layer, NodeName node, Context context, NodeFacts
 
   private List<Command> seed(VmFacts seen, List<String> why) {
     CloudInitSeed seed = new CloudInitSeed(layer, context.cluster());
-    if (seen.hasSeed() && seed.files().stream().allMatch(file -> file.isIn(survey))) {
+    if (layer.cloudInit().isEmpty()
+        || (seen.hasSeed() && seed.files().stream().allMatch(file -> file.isIn(survey)))) {
       return List.of();
     }
     why.add("the cloud-init seed is not as declared");
@@ -219,7 +222,7 @@ record VmPlanner(VirtualMachine layer, NodeName node, Context context, NodeFacts
             .says(
                 (VmImage.of(layer.image()) instanceof VmImage.Installer
                         ? "Create the empty disk " + disk.path()
-                        : "Write " + layer.image() + " onto " + disk.path())
+                        : "Write " + layer.image() + " onto " + disk.path() + furtherImages())
                     + unless,
                 why)
             .effect(Effect.DESTRUCTIVE);
@@ -228,6 +231,15 @@ record VmPlanner(VirtualMachine layer, NodeName node, Context context, NodeFacts
         .needs(below(layer, node, context))
         .needs(NodeCondition.PACKAGES.on(node), Condition.ready(layer.name(), node))
         .provides(written(layer, node));
+  }
+
+  private String furtherImages() {
+    return FurtherDisk.of(layer, node, context).stream()
+        .flatMap(
+            disk ->
+                Stream.ofNullable(layer.volumes().images().get(disk.volume()))
+                    .map(image -> ", and " + image + " onto " + disk.device()))
+        .collect(Collectors.joining());
   }
 
   static Condition written(VirtualMachine layer, NodeName node) {

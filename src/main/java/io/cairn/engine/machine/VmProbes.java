@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The probes for a node's VMs. */
 final class VmProbes {
@@ -58,19 +59,26 @@ final class VmProbes {
       probes.add(Probe.file(hypervisor.path()));
       probes.add(Probe.file(paths.started()));
       new CloudInitSeed(layer, cluster).files().forEach(file -> probes.add(file.probe()));
-      probes.add(paths.begun().probe());
       probes.add(
           new Probe(machine(layer), script(layer, hypervisor, unit), List.of(unit))
               .withPreview(ReadyState.preview(layer.name().text(), unit)));
       if (cluster.lowerLayers(layer).getFirst() instanceof FileSystem below) {
         probes.add(new Probe(file(layer), FileDisk.probe(layer, below)));
       }
-      if (!(VmImage.of(layer.image()) instanceof VmImage.Debian)) {
-        String path = layer.image();
+      for (String path : imageFiles(layer)) {
         probes.add(new Probe(image(path), "[ -r " + Shell.quote(path) + " ]"));
       }
     }
-    return List.copyOf(probes);
+    return probes.stream().distinct().toList();
+  }
+
+  /** The files on the node from which the VM is created. */
+  static List<String> imageFiles(VirtualMachine layer) {
+    return Stream.concat(
+            Stream.of(layer.image()), layer.volumes().images().values().stream().sorted())
+        .flatMap(image -> VmImage.of(image).requiredFile().stream())
+        .distinct()
+        .toList();
   }
 
   private static String script(VirtualMachine layer, Hypervisor hypervisor, String unit) {
@@ -129,12 +137,15 @@ final class VmProbes {
           if grep -q -s "^ *${device#/dev/drbd}: .* s.....$" /proc/drbd || ! { true < "$device"; } 2> /dev/null; then
             echo closed
           else
-            ! cmp --silent --bytes=512 "$device" /dev/zero || echo zeros
+            if cmp --silent --bytes=512 "$device" /dev/zero; then
+              echo zeros
+              ! head -c 4096 "$device" | grep -q -a %s || echo begun
+            fi
             blkid --probe --output export -- "$device" 2> /dev/null | grep -E '^(PTTYPE|TYPE)='
           fi
         done
         exit 0"""
-        .formatted(devices);
+        .formatted(devices, Shell.quote(DiskImages.MARK));
   }
 
   static List<VirtualMachine> only(List<Layer> layers) {

@@ -2,14 +2,17 @@ package io.cairn.engine.machine;
 
 import io.cairn.contract.Context;
 import io.cairn.contract.fact.NodeFacts;
+import io.cairn.contract.step.BlankDevice;
 import io.cairn.contract.step.Command;
 import io.cairn.contract.step.Condition;
 import io.cairn.contract.step.Effect;
+import io.cairn.contract.step.Guard;
 import io.cairn.contract.step.PlanSymbol;
 import io.cairn.contract.step.Step;
 import io.cairn.contract.systemd.Units;
 import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
+import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import java.util.ArrayList;
@@ -50,6 +53,12 @@ record VmRemoval(VirtualMachine layer, Context context) {
             .effect(Effect.DESTRUCTIVE);
     disk.isTheOneMeant().forEach(step::guard);
     disk.isRemovable().forEach(step::guard);
+    // the boot disk goes last, so that an interrupted step is planned again
+    for (DevicePath volume : dedicatedVolumes(node)) {
+      step.guard(BlankDevice.isUnused(volume))
+          .guard(Guard.isClosed(volume))
+          .runs(Command.exec("wipefs", "--all", "--", volume.text()), BlankDevice.zero(volume));
+    }
     return step.guard(disk.isWhole())
         .runs(disk.remove())
         .check(disk.isGone())
@@ -59,7 +68,17 @@ record VmRemoval(VirtualMachine layer, Context context) {
         .build();
   }
 
+  private List<DevicePath> dedicatedVolumes(NodeName node) {
+    return VmDisks.further(layer, context.cluster()).stream()
+        .filter(_ -> layer.volumes().isDedicated())
+        .map(volume -> context.device(volume, node))
+        .toList();
+  }
+
   private String kept() {
+    if (layer.volumes().isDedicated()) {
+      return ", with all further disks, the UEFI variables and the TPM";
+    }
     return VmDisks.further(layer, context.cluster()).isEmpty()
         ? ""
         : "; further disks keep their data, unless their volumes are destroyed";

@@ -5,12 +5,13 @@ import io.cairn.contract.fact.NodeFacts;
 import io.cairn.contract.step.ManagedFile;
 import io.cairn.contract.step.Step;
 import io.cairn.graph.Cluster;
-import io.cairn.graph.Firmware;
 import io.cairn.graph.VirtualMachine;
+import io.cairn.graph.VmHardware;
 import io.cairn.graph.VmType;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Script;
 import io.cairn.shell.Shell;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -48,12 +49,18 @@ final class VmRestoreCheck {
    */
   static Optional<String> run(VirtualMachine layer, String copy, Optional<String> file) {
     String disk = file.map(path -> copy + Shell.quote(path) + " qcow2").orElse(copy + " raw");
-    String firmware =
-        layer.firmware() == Firmware.UEFI ? " " + Ovmf.CODE + " " + Ovmf.TEMPLATE : "";
+    List<String> firmware = Ovmf.files(layer.hardware().firmware());
+    // backup.sh has unpacked the variables, with their boot entries, if the backup has any
+    String uefi =
+        firmware.isEmpty()
+            ? ""
+            : (layer.volumes().isDedicated() ? " %s \"${nvram:-%s}\"" : " %s %s")
+                .formatted(firmware.getFirst(), firmware.getLast());
+    String bus = layer.hardware().bus() == VmHardware.Bus.SATA ? "BUS=sata " : "";
     return isOf(layer)
         ? Optional.of(
-            "sh %s %s %s %d%s"
-                .formatted(PATH, layer.name(), disk, layer.memory().bytes() >> 20, firmware))
+            "%ssh %s %s %s %d%s"
+                .formatted(bus, PATH, layer.name(), disk, layer.memory().bytes() >> 20, uefi))
         : Optional.empty();
   }
 

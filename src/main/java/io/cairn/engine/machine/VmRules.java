@@ -8,8 +8,10 @@ import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
 import io.cairn.graph.Firmware;
 import io.cairn.graph.VirtualMachine;
+import io.cairn.graph.VmType;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
+import io.cairn.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +35,12 @@ final class VmRules {
     VmFacts seen = VmFacts.of(layer, facts);
     seen.id()
         .filter(id -> !id.equals(new VmPaths(layer).id(context.cluster())))
-        .ifPresent(_ -> findings.add(otherMachine(layer, node, context)));
+        .map(
+            id ->
+                isCairns(id, layer, facts, context)
+                    ? otherUuid(layer, node, id)
+                    : otherMachine(layer, node, context))
+        .ifPresent(findings::add);
     if (!Hypervisor.of(layer, context.cluster()).isReady(seen)) {
       findings.add(withoutXen(layer, node));
     }
@@ -46,9 +53,12 @@ final class VmRules {
     VmDisk disk = VmDisk.of(layer, node, context);
     switch (disk.content(facts)) {
       case VmDiskContent.Other(var what) -> findings.add(otherContent(node, disk.path(), what));
-      case VmDiskContent.Begun _, VmDiskContent.Blank _, VmDiskContent.Unknown _ ->
-          missingImage(layer, node, facts).ifPresent(findings::add);
-      case VmDiskContent.Whole _ -> {}
+      case VmDiskContent.Begun _, VmDiskContent.Blank _ ->
+          findings.addAll(missingImages(layer, node, facts));
+      // the image of a VM that exists may have been deleted long ago
+      case VmDiskContent.Unknown _ when seen.id().isEmpty() ->
+          findings.addAll(missingImages(layer, node, facts));
+      case VmDiskContent.Unknown _, VmDiskContent.Whole _ -> {}
     }
     return findings;
   }
@@ -72,17 +82,17 @@ final class VmRules {
         .flatMap(node -> context.facts(node).stream())
         .flatMap(facts -> facts.file(definition).found().stream())
         .map(Ovmf::firmwareOf)
-        .filter(previous -> previous != layer.firmware())
+        .filter(previous -> previous != layer.hardware().firmware())
         .findFirst();
   }
 
   private static Finding otherFirmware(VirtualMachine layer, Firmware previous) {
     return Finding.warning(Code.KVM_FIRMWARE_CHANGES)
         .at(Location.of(layer.name()))
-        .saw("a VM with " + previous, layer.firmware() + ", as the file says")
+        .saw("a VM with " + previous, layer.hardware().firmware() + ", as the file says")
         .because(
             "The guest boots only if its disk has a boot loader for the new firmware.",
-            "If it does not boot, change 'firmware' back and apply again. Its disks are not changed.");
+            "If it does not boot, change 'firmware' back and apply again. Its disks are not changed, but a change of 'secure-boot' resets the UEFI variables.");
   }
 
   private static Finding writable(NodeName node, String path) {
@@ -123,19 +133,38 @@ final class VmRules {
             BlankDevice.advice(node, new DevicePath(device)));
   }
 
-  private static Optional<Finding> missingImage(
-      VirtualMachine layer, NodeName node, NodeFacts facts) {
-    return facts
-        .reply(VmProbes.image(layer.image()))
-        .filter(reply -> !reply.ok())
+  private static List<Finding> missingImages(VirtualMachine layer, NodeName node, NodeFacts facts) {
+    return VmProbes.imageFiles(layer).stream()
+        .filter(path -> facts.reply(VmProbes.image(path)).filter(reply -> !reply.ok()).isPresent())
         .map(
-            _ ->
+            path ->
                 Finding.error(Code.KVM_IMAGE_NOT_FOUND)
-                    .at(Location.on(node, layer.image()))
+                    .at(Location.on(node, path))
                     .saw("no such file", "a disk image")
                     .because(
                         layer.name() + " is created from this image.",
-                        "Copy the image to the node:\nscp FILE " + node + ":" + layer.image()));
+                        "Copy the image to the node:\nscp FILE " + Shell.quote(node + ":" + path)))
+        .toList();
+  }
+
+  private static boolean isCairns(
+      String id, VirtualMachine layer, NodeFacts facts, Context context) {
+    return layer.by() == VmType.KVM
+        && facts
+            .file(Hypervisor.of(layer, context.cluster()).path())
+            .found()
+            .filter(xml -> xml.contains("<uuid>" + id + "</uuid>"))
+            .isPresent();
+  }
+
+  private static Finding otherUuid(VirtualMachine layer, NodeName node, String id) {
+    return Finding.error(Code.KVM_UUID_CHANGES)
+        .at(Location.on(node, layer.name()))
+        .saw("the UUID " + id, "the UUID that follows from the file")
+        .because(
+            "libvirt identifies a VM by its UUID, and the guest's licenses may depend on it.",
+            "Set 'uuid: %s'. To change it, run 'cairn stop %2$s', then on each node: virsh undefine --keep-nvram %2$s"
+                .formatted(id, layer.name()));
   }
 
   private static Finding withoutXen(VirtualMachine layer, NodeName node) {

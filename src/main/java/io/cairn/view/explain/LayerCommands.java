@@ -107,12 +107,15 @@ record LayerCommands(Layer layer, Cluster cluster, Engines engines) {
                   .flatMap(this::keptBy)
                   .map(of -> of instanceof Drbd ? of : kept);
       case Volume _ ->
-          Neighbors.in(cluster).consumers(kept).stream()
-                  .filter(Drbd.class::isInstance)
-                  .allMatch(above -> isOnVolumes((Drbd) above))
+          VmDisks.ownerOf(kept, cluster).isEmpty()
+                  && Neighbors.in(cluster).consumers(kept).stream()
+                      .filter(Drbd.class::isInstance)
+                      .allMatch(above -> isOnVolumes((Drbd) above))
               ? Optional.of(kept)
               : Optional.empty();
       case Drbd resource -> isOnVolumes(resource) ? Optional.of(resource) : Optional.empty();
+      case VirtualMachine vm when vm.volumes().isDedicated() ->
+          VmDisks.dedicatedResource(vm, cluster).flatMap(this::keptBy);
       case VirtualMachine _ when !VmDisks.further(kept, cluster).isEmpty() -> Optional.of(kept);
       case TopLayer _ ->
           engines

@@ -1,6 +1,6 @@
 #!/bin/sh
 # shellcheck disable=SC2034 # a part of backup.sh, which is also checked as a whole
-## Inputs: access account at backups cluster folder from go_on home keep layer login own run snapshots tag to verb
+## Inputs: access account at backups cluster folder from go_on home keep layer login own run snapshots tag to verb volumes
 
 # Saves the error for 'cairn status'.
 fail() {
@@ -384,8 +384,12 @@ scheduled() {
 }
 
 back_up() {
-  [ ! -b "$from" ] || ! is_half_written ||
-    fail "a restore of $layer was interrupted; repeat it: cairn backup restore $layer --in-place, or to back up the device as it is: dd if=/dev/zero of=$from bs=4096 count=1"
+  disks=$from
+  [ -z "$volumes" ] || { read_layout "$from" || fail "$said"; disks=$(volume_paths); }
+  for disk in $disks; do
+    [ ! -b "$disk" ] || ! is_half_written "$disk" ||
+      fail "a restore of $layer was interrupted; repeat it: cairn backup restore $layer --in-place, or to back up the device as it is: dd if=/dev/zero of=$disk bs=4096 count=1"
+  done
   # each call of restic logs in and derives the key again: skip the listing if there is nothing to decide or to prune
   if [ "$verb" = run ] && [ -e "$home/made" ] && is_thinned; then looked=false
   else looked=true; look; fi
@@ -411,6 +415,7 @@ back_up() {
   frozen='' covered='' kind='' copy='' held='' missing='' source=snapshot
   trap 'note_exit $?; let_go' EXIT
   if [ -d "$from" ]; then read=read_files; hold_files; [ -z "$covered" ] || take_inventory
+  elif [ -n "$volumes" ]; then read=read_volumes; copy_volume "$from"
   else read=read_device; copy_volume "$from"; fi
   # checked in the snapshot, because a restore may have started meanwhile
   [ ! -e "$from/.cairn/restore/begun" ] ||
@@ -428,7 +433,7 @@ back_up() {
     done
   # restic cannot tell a truncated stream from a complete one
   [ ! -e "$run/$layer.short" ] || missing="$from could not be read completely"
-  [ $read = read_device ] || mountpoint --quiet -- "$from" || missing="$from was unmounted during the backup"
+  [ $read != read_files ] || mountpoint --quiet -- "$from" || missing="$from was unmounted during the backup"
   [ ! -e "$run/$layer.bricks" ] || missing='GlusterFS could not reach any replica of some of the files'
   [ "$(last_restore "$restored")" = "$restored" ] || missing="$from was restored during the backup"
   if [ "$(tail -n 1 "$out")" != 'ended 0' ] && ! lacks_only_deleted_files; then

@@ -2,8 +2,9 @@
 # shellcheck disable=SC2034 # a part of backup.sh, which is also checked as a whole
 ## Inputs: cluster verb
 
-layer=${2-} tag=${2-} run=/run/cairn/backup
+layer=${2-} tag=${2-} origin=${2-} run=/run/cairn/backup
 without='' before='' trial='' encrypted='' untried='' locked='' retried='' shared='' delay=0 skipped=''
+volumes='' boot='' variables=''
 # shellcheck disable=SC2016
 hold='[ ! -d "$1" ] || fsfreeze --freeze "$1"' go_on='[ ! -d "$1" ] || fsfreeze --unfreeze "$1"'
 about "$layer"
@@ -12,7 +13,7 @@ mkdir -p "$run" "$RESTIC_CACHE_DIR"
 (umask 077; : >> "$run/_trial.lock"; : >> "$run/$layer.lock"; chmod 600 "$run"/*.lock)
 case $verb in
   due | run | verify)
-    from=$3
+    from=$3 volumes=${4-}
     if [ -z "${CAIRN_APART-}" ]; then
       [ "$verb" != due ] || sleep "$delay"
       flock --nonblock "$run/$layer.lock" true ||
@@ -35,8 +36,15 @@ case $verb in
   restore) id=$3 target=$4 path=${5-}; restore ;;
   fetch) id=$3 mount=$4 path=${5-}; fetch ;;
   swap) mount=$3 path=${4-}; swap ;;
-  find) id=$3 device=$4; find_image ;;
-  write) id=$3 device=$4; write ;;
+  find | write | find-volumes | write-volumes)
+    id=$3 device=$4
+    [ $# -lt 5 ] || origin=$5 tag=$5
+    case $verb in
+      find) find_image ;;
+      write) write ;;
+      find-volumes) find_volumes ;;
+      write-volumes) write_volumes ;;
+    esac ;;
   forget) at_place unlock; at_place forget "$3"; look ;;
   adopt) adopt ;;
   bucket) enter_bucket ;;

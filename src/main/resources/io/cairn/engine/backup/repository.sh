@@ -13,7 +13,8 @@
 # sh backup.sh forget LAYER ID             deletes that backup
 # sh backup.sh adopt                       reads the password of an existing repository from standard input
 # sh backup.sh bucket                      reads the bucket's ID:SECRET, or a REST server's USER:PASSWORD, from standard input
-# FROM is a mount point, or a device. Run by cairn-backup-LAYER.service, and by Cairn.
+# FROM is a mount point, a device, or a device and the word "volumes"; the backup of the latter needs find-volumes and
+# write-volumes. After DEVICE, another layer may be named whose backup is used. Run by cairn-backup-LAYER.service, and by Cairn.
 set -eu
 export LC_ALL=C HOME=/root LVM_SUPPRESS_FD_WARNINGS=1
 # being stopped, as in a failover, is not an error

@@ -1,6 +1,6 @@
 #!/bin/sh
 # shellcheck disable=SC2034 # a part of backup.sh, which is also checked as a whole
-## Inputs: cluster device encrypted from home mount own run snapshots target without
+## Inputs: boot cluster device encrypted from home mount origin own run snapshots target volumes without
 
 refuse() { echo "$*" >&2; exit 1; }
 
@@ -11,8 +11,8 @@ choose_backup() {
   index_snapshots
   if [ "$id" = latest ]; then
     id=$(backups_that_are complete | tail -n 1 | cut -d ' ' -f 2)
-    said="there is no backup of $layer"
-    [ -z "$backups" ] || said="there is no complete backup of $layer; 'cairn backup list' shows the incomplete ones"
+    said="there is no backup of $origin"
+    [ -z "$backups" ] || said="there is no complete backup of $origin; 'cairn backup list' shows the incomplete ones"
     [ -n "$id" ] || return 1
     case $backups in *incomplete) progress "the newest backup is incomplete: using $id" ;; esac
   else
@@ -81,7 +81,9 @@ verify() {
 verify_device() {
   # one VM at a time, or each would count on the same free space and memory
   [ -z "$trial" ] || { exec 8> "$run/_trial.lock"; flock 8; }
-  need=$(blockdev --getsize64 "$from")
+  disk=$from
+  [ -z "$volumes" ] || [ -z "$trial" ] || { read_layout "$from" || { unproven "$said"; return 1; }; disk=$(path_of "$boot.img"); }
+  need=$(blockdev --getsize64 "$disk")
   aside=${RESTIC_CACHE_DIR%/*}/trial-$layer.img scratch=''
   rm -f -- "$aside"
   if [ -n "$trial" ] && measure_free "${aside%/*}" && [ "$((need * 2))" -ge "$free" ]; then
@@ -96,13 +98,16 @@ verify_device() {
     return 1
   fi
   progress "reading the last backup of $layer"
-  got=$(at_place dump "$id" "/$layer.img" | take_image)
-  if [ "$got" = "$need" ]; then start_copy
+  if is_readable; then start_copy
   else unproven "the last backup could not be read completely, or differs in size from $from"; false; fi
   result=$?
   drop_image
   trap - EXIT
   return $result
+}
+
+is_readable() {
+  if [ -n "$volumes" ]; then take_volumes; else [ "$(at_place dump "$id" "/$layer.img" | take_image)" = "$need" ]; fi
 }
 
 # Turns the file $aside into a file system under a random key that only the kernel has, and moves $aside into it
@@ -136,7 +141,7 @@ close_scratch() {
 
 # The image goes first, or the unmount would write out its dirty pages while a failover waits.
 drop_image() {
-  rm -f -- "$aside"
+  rm -f -- "$aside" "$run/$layer.nvram"
   [ -z "$scratch" ] || close_scratch
 }
 
@@ -149,7 +154,7 @@ take_image() {
 start_copy() {
   [ -n "$trial" ] || return 0
   progress 'starting the restored copy without a network'
-  said=$(copy=$aside sh -eu -c "$trial" 2>&1) || { unproven "$(last_lines "$said")"; return 1; }
+  said=$(copy=$aside nvram=$(ls "$run/$layer.nvram" 2> /dev/null) sh -eu -c "$trial" 2>&1) || { unproven "$(last_lines "$said")"; return 1; }
 }
 
 # The copy stays in the file system itself, and so is encrypted if that is. restic's cache on the system disk has only
@@ -310,15 +315,19 @@ swap() {
   progress "the previous files are in $mount/.cairn/$name"
 }
 
-# Reads the whole image before anything is stopped or overwritten; restic checks each blob against its hash as it does.
-find_image() {
+choose_complete_backup() {
   rm -f "$run/$layer.found" "$run/$layer.unread"
   asked=$id
   choose_backup || refuse "$said"
   ! is_incomplete || refuse "backup $id is incomplete, and is not written to $device; --to restores the part that was saved"
-  progress "reading backup $id of $layer"
-  bytes=$({ at_place dump "$id" "/$layer.img" || : > "$run/$layer.unread"; } | wc -c)
-  [ ! -e "$run/$layer.unread" ] && [ "$bytes" -gt 0 ] || refuse "backup $id has no image of $layer, or it cannot be read"
+}
+
+# Reads the whole image before anything is stopped or overwritten; restic checks each blob against its hash as it does.
+find_image() {
+  choose_complete_backup
+  progress "reading backup $id of $origin"
+  bytes=$({ at_place dump "$id" "/$origin.img" || : > "$run/$layer.unread"; } | wc -c)
+  [ ! -e "$run/$layer.unread" ] && [ "$bytes" -gt 0 ] || refuse "backup $id has no image of $origin, or it cannot be read"
   must_fit
   echo "$asked $device $id $bytes" > "$run/$layer.found"
 }
@@ -328,31 +337,42 @@ must_fit() { [ "$bytes" -le "$(blockdev --getsize64 "$device")" ] || refuse "the
 # It follows a sector of zeros, where a partition table would be.
 restore_mark() { { head -c 512 /dev/zero; echo 'Cairn: the restore of this device is not finished'; cat /dev/zero; } 2> /dev/null | head -c 4096; }
 # Direct I/O, like the VM that may be using it.
-is_half_written() { [ "$(dd if="$from" bs=4096 count=1 iflag=direct status=none | cksum)" = "$(restore_mark | cksum)" ]; }
+is_half_written() { [ "$(dd if="$1" bs=4096 count=1 iflag=direct status=none | cksum)" = "$(restore_mark | cksum)" ]; }
 
-# The first MiB is written last, and its first 4 KiB last of all: nothing boots from a half-written disk, or mounts it.
-write() {
-  # a backup of a half written device would become the latest
+# A backup of a half written device would become the latest.
+await_backup() {
   exec 8> "$run/$layer.lock"
   flock --nonblock 8 || { progress "a backup of $layer is running: waiting for it to finish"; flock 8; }
+}
+
+write() {
+  await_backup
   # use the backup that was checked, even if there is a newer one by now
   [ "$(cut -d ' ' -f 1,2 "$run/$layer.found" 2> /dev/null)" = "$id $device" ] || find_image
   read -r _ _ id bytes < "$run/$layer.found"
   rm -f "$run/$layer.found" "$run/$layer.unread"
   must_fit
-  first=$((bytes < 1048576 ? bytes : 1048576))
-  progress "writing backup $id of $layer to $device"
-  { at_place dump "$id" "/$layer.img" || : > "$run/$layer.unread"; } | {
-    (umask 077; head -c $first > "$run/$layer.head")
-    [ "$(stat --format=%s "$run/$layer.head")" = $first ] || refuse "backup $id cannot be read any more: nothing was written"
-    restore_mark | write_sparsely 0
-    head -c $first /dev/zero | tail -c +4097 | write_sparsely 4096
-    write_sparsely $first
-  }
+  head=$run/$layer.head
+  progress "writing backup $id of $origin to $device"
+  { at_place dump "$id" "/$origin.img" || : > "$run/$layer.unread"; } | write_body
   [ ! -e "$run/$layer.unread" ] || refuse 'the backup could not be read completely'
-  tail -c +4097 "$run/$layer.head" | write_sparsely 4096
-  head -c 4096 "$run/$layer.head" | write_sparsely 0
-  rm -f "$run/$layer.head"
+  write_head
+}
+
+# The first MiB is kept in the file $head and written last, and its first 4 KiB last of all: nothing boots from a half-written
+# disk, or mounts it.
+write_body() {
+  first=$((bytes < 1048576 ? bytes : 1048576))
+  (umask 077; head -c $first > "$head")
+  [ "$(stat --format=%s "$head")" = $first ] || refuse "backup $id cannot be read any more: nothing was written to $device"
+  restore_mark | write_sparsely 0
+  head -c $first /dev/zero | tail -c +4097 | write_sparsely 4096
+  write_sparsely $first
+}
+write_head() {
+  tail -c +4097 "$head" | write_sparsely 4096
+  head -c 4096 "$head" | write_sparsely 0
+  rm -f "$head"
 }
 
 # write_sparsely OFFSET: copies standard input to $device, skipping zero blocks that are already zero there. A thin volume

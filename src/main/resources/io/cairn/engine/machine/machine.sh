@@ -11,20 +11,26 @@ libvirt() { virsh --quiet --connect qemu:///system "$@"; }
 state() { libvirt domstate --reason -- "$name"; }
 capacity() { libvirt domblkinfo -- "$name" "$1" | awk '$1 == "Capacity:" { print $2 }'; }
 measure() {
-  capacity vda > "/run/cairn/machines/$name.size"
   # vdb is the cloud-init seed
-  further=$(sed -n "s/.*<target dev='\(vd[c-z]\)'.*/\1/p" "/run/libvirt/qemu/$name.xml") || true
-  for disk in $further; do capacity "$disk" > "/run/cairn/machines/$name.size-$disk"; done
+  disks=$(sed -n "/<disk .*device='disk'/,/<.disk>/s/.*<target dev='\([sv]d[ac-z]\)'.*/\1/p" "/run/libvirt/qemu/$name.xml")
+  for disk in $disks; do
+    case $disk in ?da) suffix='' ;; *) suffix=-$disk ;; esac
+    capacity "$disk" > "/run/cairn/machines/$name.size$suffix"
+  done
 }
 
-# Nothing boots from a half-restored boot disk, but a guest would run with such a further disk. The mark is that of backup.sh.
+# declared PATTERN: the group of that sed pattern, from the definition with which the VM is started
+declared() { sed -n "s/.*$1.*/\1/p" "/run/cairn/machines/$name.started" 2> /dev/null || true; }
+first_block() { dd if="$1" bs=4096 count=1 iflag=direct status=none; }
+refuse() { echo "$*" >&2; exit 1; }
+@state@
+# The marks are those of backup.sh and of the step that writes the images.
 require_whole_disks() {
-  devices=$(sed -n "s/.*<source dev='\(.*\)'.*/\1/p" "/run/cairn/machines/$name.started" | tail -n +2)
-  for device in $devices; do
-    if dd if="$device" bs=4096 count=1 iflag=direct status=none | grep -q -a 'Cairn: the restore of this device is not finished'; then
-      echo "the restore of $device was interrupted: repeat it with 'cairn backup restore'" >&2
-      exit 1
-    fi
+  for device in $(declared "<source dev='\([^']*\)'") $(tpm_volume); do
+    case $(first_block "$device" | tr -c -d '[:print:]') in
+      'Cairn: the restore of this device is not finished') refuse "the restore of $device was interrupted: repeat it with 'cairn backup restore'" ;;
+      @mark@) refuse "writing the image onto $device was interrupted: run 'cairn apply'" ;;
+    esac
   done
 }
 
@@ -41,6 +47,8 @@ thaw() {
 # the clock may jump
 up() { read -r up _ < /proc/uptime; echo "${up%.*}"; }
 
+case $verb in stop | try-stop | shut-down | end) trap release_tpm EXIT ;; esac
+
 # QEMU is not in the unit's control group, and survives when the unit is killed. After any other failure of the unit
 # the guest keeps running, and the next start adopts it (systemd.exec(5), $SERVICE_RESULT).
 case $verb in shut-down | end) [ "${SERVICE_RESULT-}" = signal ] || exit 0 ;; esac
@@ -50,14 +58,23 @@ case $verb in
     case $(state) in
       'shut off'* | crashed*)
         require_whole_disks
-        rm -f "$freeze" "$freeze.stuck"
-        # UEFI variables are not replicated, so no start may depend on them (virsh(1), start; since libvirt 8.1)
-        libvirt start --force-boot --reset-nvram -- "$name" ;;
+        rm -f "$freeze" "$freeze.stuck" "/run/cairn/machines/$name.written"
+        mount_tpm
+        if [ -n "$(nvram_volume)" ]; then
+          prepare_nvram
+          libvirt start --force-boot -- "$name"
+        else
+          # these UEFI variables are not replicated, so no start may depend on them (virsh(1), start; since libvirt 8.1)
+          libvirt start --force-boot --reset-nvram -- "$name"
+        fi ;;
     esac
     measure ;;
   measure) measure ;;
   follow)
-    tail --follow --sleep-interval=2 --pid="$(cat "/run/libvirt/qemu/$name.pid")" /dev/null
+    qemu=$(cat "/run/libvirt/qemu/$name.pid") nvram=$(nvram_volume)
+    # QEMU leaves a changed variable in the node's page cache (hw/block/pflash_cfi01.c, pflash_update)
+    while [ -n "$nvram" ] && kill -0 "$qemu" 2> /dev/null; do sync -- "$nvram" || true; sleep 2; done
+    tail --follow --sleep-interval=2 --pid="$qemu" /dev/null
     # libvirt notices the exit a moment later
     waited=0
     while [ $waited -lt 30 ]; do

@@ -15,6 +15,7 @@ keys=$(
 printf '#cloud-config\nupdates: { network: { when: [boot] } }\n' > "$work/user-data"
 if [ -n "$keys" ]; then printf 'ssh_authorized_keys:\n%s\n' "$keys" >> "$work/user-data"
 else progress 'root has no SSH keys on this node: nobody will be able to log in over the network'; fi
+@addUserData@
 genisoimage -quiet -volid cidata -joliet -rational-rock -output @seed@.new "$work"
 mv --force -- @seed@.new @seed@
 rm -r "$work"

@@ -6,10 +6,14 @@
 has_sent() { { read -r packets < "/sys/class/net/$1/statistics/rx_packets"; } 2> /dev/null && [ "$packets" != 0 ]; }
 
 # QEMU writes to no storage but the VM's disks: its log goes to virtlogd (libvirt's qemu.conf, stdio_handler), and
-# UEFI variables go to a tmpfs.
+# UEFI variables go to a tmpfs. If they go to a volume, machine.sh has recorded the boot disk's counter instead.
 # proc(5): write_bytes in /proc/PID/io; starttime is field 22 of /proc/PID/stat, in hundredths of a second.
-qemu_unbooted() { # PID STATUS_XML
-  grep -q -s -x 'write_bytes: 0' "/proc/$1/io" || return 0
+qemu_unbooted() { # PID STATUS_XML COUNTER_AT_START
+  if { read -r stat before < "$3"; } 2> /dev/null; then
+    { read -r _ _ _ _ _ _ sectors _ < "$stat"; } 2> /dev/null && [ "$sectors" = "$before" ] || return 0
+  else
+    grep -q -s -x 'write_bytes: 0' "/proc/$1/io" || return 0
+  fi
   ! has_sent "$(sed -n "s/.*<target dev='\(vnet[0-9]*\)'.*/\1/p" "$2" | head -n 1)" || return 0
   read -r now _ < /proc/uptime
   awk -v now="$now" '{ printf "unbooted %d\n", now - $22 / 100 }' "/proc/$1/stat"

@@ -9,6 +9,7 @@ import io.cairn.contract.Stack;
 import io.cairn.contract.Unprivileged;
 import io.cairn.contract.step.Step;
 import io.cairn.graph.VirtualMachine;
+import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,7 +49,12 @@ class BootTest {
   private static String domain(Stack stack) {
     VirtualMachine web = (VirtualMachine) stack.layer("web");
     return new DomainXml(
-            web, stack.context().cluster(), VmDisk.of(web, N1, stack.context()), List.of(), true)
+            web,
+            stack.context().cluster(),
+            VmDisk.of(web, N1, stack.context()),
+            List.of(),
+            volume -> new DevicePath("/dev/vg/" + volume),
+            true)
         .text();
   }
 

@@ -6,6 +6,7 @@ import io.cairn.contract.Stack;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.MacAddress;
 import io.cairn.graph.VirtualMachine;
+import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.name.NodeName;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,15 @@ final class NicsTest {
     VmDisk disk = VmDisk.of(web, new NodeName("n1"), stack.context());
 
     assertThat(macs).doesNotHaveDuplicates().startsWith(MacAddress.of(web.name(), cluster));
-    assertThat(new DomainXml(web, cluster, disk, List.of(), true).text())
+    assertThat(
+            new DomainXml(
+                    web,
+                    cluster,
+                    disk,
+                    List.of(),
+                    volume -> new DevicePath("/dev/vg/" + volume),
+                    true)
+                .text())
         .containsSubsequence(macs.get(0), "br0", macs.get(1), "br1", macs.get(2), "br2");
   }
 

@@ -59,7 +59,11 @@ public record VgCapacity(
   private static Optional<VgCapacity> expected(VolumeGroup group, NodeName node, Context context) {
     Map<DevicePath, Extents> byDevice = new LinkedHashMap<>();
     for (Below.Backing backing : context.cluster().allBelow(group, node)) {
-      Optional<Size> size = context.size(backing, node);
+      // a standby cannot see the group, which grows with its resource on the active node
+      Optional<Size> size =
+          context.activeOn(group).contains(node)
+              ? context.size(backing, node)
+              : context.sizeGrown(backing, node);
       if (size.isEmpty()) {
         return Optional.empty();
       }
