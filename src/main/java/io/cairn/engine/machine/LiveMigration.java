@@ -11,7 +11,9 @@ import io.cairn.contract.step.ManagedFile;
 import io.cairn.contract.step.PlanSymbol;
 import io.cairn.contract.step.Step;
 import io.cairn.contract.systemd.Units;
+import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
+import io.cairn.graph.Layer;
 import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.IpAddress;
@@ -178,6 +180,10 @@ public record LiveMigration(
 
   ManagedFile script() {
     String host = address.isIpv4() ? address.toString() : "[" + address + "]";
+    Cluster cluster = context.cluster();
+    Optional<Layer> boot =
+        Optional.of(cluster.lowerLayers(vm).getFirst()).filter(_ -> vm.volumes().isDedicated());
+    Optional<Layer> group = boot.map(volume -> cluster.lowerLayers(volume).getFirst());
     return ManagedFile.whole(
         directory() + "/migrate.sh",
         Script.resource(LiveMigration.class, "migrate.sh")
@@ -187,6 +193,10 @@ public record LiveMigration(
             .with("port", PORT)
             .with("marker", Units.holderMark(resource.name()))
             .with("unit", vmUnit())
+            .with("group", group.map(layer -> layer.name().text()).orElse(""))
+            .with("groupUnit", group.flatMap(layer -> Units.active(layer, cluster)).orElse(""))
+            .with("boot", boot.map(layer -> layer.name().text()).orElse(""))
+            .with("bootTarget", boot.map(_ -> DomainXml.target(vm.hardware().bus(), 0)).orElse(""))
             .with("lock", Locks.NODE)
             .withShell("masked", DrbdShell.MASKED)
             .withShell("writeMarker", DrbdShell.writeMarker(Units.holderMark(resource.name()), ""))

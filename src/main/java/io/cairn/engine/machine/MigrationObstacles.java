@@ -2,8 +2,10 @@ package io.cairn.engine.machine;
 
 import io.cairn.contract.Context;
 import io.cairn.contract.fact.NodeFacts;
+import io.cairn.graph.Below;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
+import io.cairn.graph.Layer;
 import io.cairn.graph.VirtualMachine;
 import io.cairn.graph.VmDisks;
 import io.cairn.graph.name.NodeName;
@@ -34,10 +36,18 @@ public final class MigrationObstacles {
     if (!(Hypervisor.of(vm, cluster) instanceof Libvirt)) {
       return Optional.of("only KVM guests are migrated");
     }
-    if (!VmDisks.further(vm, cluster).isEmpty()) {
+    // the target would store the TPM's state while the source still runs (QEMU,
+    // tpm_emulator_post_load)
+    if (vm.hardware().hasTpm()) {
+      return Optional.of("it has a TPM");
+    }
+    if (!vm.volumes().isDedicated() && !VmDisks.further(vm, cluster).isEmpty()) {
       return Optional.of("it has several disks");
     }
-    if (!cluster.upFrom(resource).equals(List.of(resource, vm))) {
+    List<Layer> own = cluster.downFrom(vm);
+    if (vm.volumes().isDedicated()
+        ? !own.containsAll(cluster.upFrom(resource))
+        : !cluster.upFrom(resource).equals(List.of(resource, vm))) {
       return Optional.of("it is not the only layer over " + resource.name());
     }
     if (nodes.size() != 2
@@ -95,7 +105,7 @@ public final class MigrationObstacles {
     VmFacts seen = VmFacts.of(vm, facts);
     boolean isDefined =
         seen.id().equals(Optional.of(new VmPaths(vm).id(context.cluster())))
-            && seen.hasSeed()
+            && (seen.hasSeed() || vm.cloudInit().isEmpty())
             && Stream.of(LibvirtScript.PATH, VmUnit.file(vm, context.cluster()).path())
                 .allMatch(path -> facts.file(path).found().isPresent());
     return isDefined ? Optional.empty() : Optional.of("it is not defined on " + node);
@@ -119,11 +129,22 @@ public final class MigrationObstacles {
 
   /** Likewise the target records the size of the device as the size that the guest sees. */
   private static Optional<String> grownDisk(VirtualMachine vm, NodeName node, Context context) {
-    Optional<Size> device = context.size(new VmDisks(vm, context.cluster()).boot(node), node);
-    return VmFacts.of(vm, context.facts(node).orElseThrow())
-        .size()
-        .filter(seen -> device.filter(size -> size.compareTo(seen) > 0).isPresent())
-        .map(_ -> "it has not been notified that its disk has grown");
+    VmFacts seen = VmFacts.of(vm, context.facts(node).orElseThrow());
+    boolean hasGrown =
+        isLarger(context.size(new VmDisks(vm, context.cluster()).boot(node), node), seen.size())
+            || FurtherDisk.of(vm, node, context).stream()
+                .anyMatch(
+                    disk ->
+                        isLarger(
+                            context.size(new Below.OnLayer(disk.volume()), node),
+                            Optional.ofNullable(seen.furtherSizes().get(disk.target()))));
+    return hasGrown
+        ? Optional.of("it has not been notified that its disk has grown")
+        : Optional.empty();
+  }
+
+  private static boolean isLarger(Optional<Size> device, Optional<Size> seen) {
+    return device.isPresent() && seen.isPresent() && device.get().compareTo(seen.get()) > 0;
   }
 
   private static Optional<String> missingPackage(

@@ -4,10 +4,15 @@
 #
 # The VM arrives paused. Only the source resumes it, after DRBD has confirmed that the source is secondary and cannot be
 # promoted again. So the target writes nothing while both nodes are primary, and may discard its replica after a split brain.
+#
+# If the disks are linear volumes in a volume group on the resource, both nodes have them active meanwhile. Such a mapping has
+# no state, and the target does not write LVM's metadata. A node removes its mappings before it is demoted.
 set -eu
 export LC_ALL=C
 name=@name@ resource=@resource@ directory=@directory@ port=@port@
 mark=@marker@
+# all empty if the disk is the DRBD device
+group=@group@ group_unit=@groupUnit@ boot=@boot@ boot_target=@bootTarget@
 tls=cert=$directory/key.pem,cafile=$directory/key.pem,verify=1,keepalive,keepidle=10,keepintvl=5,keepcnt=3,nodelay
 target="qemu+unix:///system?socket=$directory/target.sock"
 minor=$(drbdadm sh-dev "$resource")
@@ -37,6 +42,15 @@ drbd() { masked drbdadm "$@" "$resource"; }
 two_primaries() { drbd net-options "--allow-two-primaries=$1"; }
 allows_two_primaries() { drbdsetup show "$resource" | grep -q allow-two-primaries; }
 
+# Without LVM, which would read the DRBD device, and block while its I/O is suspended.
+mappings() { dmsetup info --columns --noheadings --options name --select "vg_name=$group"; }
+unmap() {
+  [ -n "$group" ] || return 0
+  mapped=$(mappings) || return 1
+  for mapping in $mapped; do dmsetup remove --retry -- "$mapping" || return 1; done
+}
+demote() { unmap && role secondary; }
+
 await() { # SECONDS COMMAND...
   read_clock
   deadline=$((now + $1))
@@ -51,15 +65,31 @@ await() { # SECONDS COMMAND...
 # The target has just made the certificate: it is not valid yet if this node's clock is behind.
 target_answers() { timeout 30 virsh --quiet --connect "$target" domstate -- "$name" > /dev/null 2> "$directory/refusal"; }
 
+# libvirt opens the disk of an inactive domain to measure it (qemu_driver.c, qemuDomainGetBlockInfo).
+target_has_disks() { [ -z "$group" ] || timeout 30 virsh --quiet --connect "$target" domblkinfo -- "$name" "$boot_target" > /dev/null 2>&1; }
+is_activated_or_lost() { ! in_sync Primary/Primary || target_has_disks; }
+
+require_linear_volumes() {
+  [ -n "$group" ] || return 0
+  for mapping in $(mappings); do
+    [ "$(dmsetup table -- "$mapping" | cut -d ' ' -f 3 | sort -u)" = linear ] ||
+      fail "$mapping is not a linear volume, so two nodes cannot have it active; move the VM with --offline"
+  done
+}
+
 send() {
+  require_linear_volumes
   socat -b 262144 "UNIX-LISTEN:$directory/target.sock,fork,unlink-early" \
     "OPENSSL:@address@:$port,$tls,commonname=cairn-migration,connect-timeout=5" &
   await 45 target_answers || fail "cannot reach libvirt on the target through TCP port $port: $(tail -n 1 "$directory/refusal")"
   in_sync Primary/Secondary || fail "the replicas are not in sync: $state"
   two_primaries yes
   await 60 in_sync Primary/Primary || fail "the target was not promoted: $state"
+  await 120 is_activated_or_lost || fail "the target has not activated the volumes of $group"
+  in_sync Primary/Primary || fail "the replicas are not in sync: $state"
   # --auto-converge slows down a guest that changes its memory faster than the link carries it (virsh(1), migrate)
   libvirt migrate --live --suspend --p2p --tunnelled --auto-converge --abort-on-error -- "$name" "$target"
+  unmap
   in_sync Primary/Primary || fail "the replicas are not in sync: $state"
   role secondary
   two_primaries no
@@ -93,7 +123,7 @@ end_send() {
     await 60 has_no_job || true
     case $(vm_state) in
       paused*) timeout 60 virsh --quiet --connect qemu:///system resume -- "$name" || true ;;
-      'shut off (migrated)'*) systemctl restart --no-block -- @unit@ ;;
+      'shut off (migrated)'*) systemctl restart --no-block -- ${group_unit:+"$group_unit"} @unit@ ;;
     esac
   else
     systemctl stop --no-block -- "cairn-$resource.target" "cairn-primary-$resource.service"
@@ -120,6 +150,15 @@ promote() {
   : > "$directory/incoming"
   role primary
   @writeMarker@
+  # in the background, so that a lost link is noticed meanwhile
+  [ -z "$group" ] || activate &
+}
+
+# The source waits for the boot disk, so that comes last.
+activate() {
+  set -- --activate y --devices "/dev/drbd$minor" --config global/metadata_read_only=1
+  lvchange "$@" --select "vg_name=$group && lv_name!=$boot"
+  lvchange "$@" -- "$group/$boot"
 }
 
 receive() {
@@ -151,7 +190,7 @@ is_gone() { case $(vm_state) in 'shut off'*) ;; *) destroy || true; return 1 ;; 
 # Cairn shows the file. "incoming" stays until the demotion, so that the fence-peer handler does not ban the source.
 stay_primary() {
   echo "$resource is still primary here, because its device is open. The VM has written nothing here. On this node, run:
-  virsh destroy $name; drbdadm secondary $resource && drbdadm adjust $resource
+  virsh destroy $name; ${group:+dmsetup remove --select vg_name=$group; }drbdadm secondary $resource && drbdadm adjust $resource
 If 'cairn status' then reports a split brain, keep the other node." > "$directory/unresolved"
   systemd-run --quiet --collect --unit="cairn-demotion-$resource" /bin/sh "$directory/migrate.sh" await-demotion || true
   await 40 is_settled || true
@@ -173,7 +212,7 @@ end_receive() {
   else
     rm -f "$mark"
     await 120 is_gone || true
-    role secondary || role secondary || stay_primary
+    demote || demote || stay_primary
     if is_disconnected; then
       # Only a split brain discards anything, and a promotion clears the flag (drbd_receiver.c, drbd_sync_handshake;
       # drbd_nl.c, drbd_set_role).

@@ -23,6 +23,11 @@ final class MigrationScriptTest {
 
   private final Path root;
   private final FakePrograms node;
+  private String layers =
+      """
+      r0: { type: drbd, over: /dev/disk/by-id/virtio-store1, nodes: [n1, n2] }
+      web: { type: kvm, over: r0, image: debian/13, network: lan }
+      """;
 
   MigrationScriptTest(@TempDir Path root) throws IOException {
     this.root = root;
@@ -65,6 +70,33 @@ final class MigrationScriptTest {
 
     assertThat(run("send")).contains("not in sync").endsWith("exit 1");
     assertThat(changes()).contains("migrate").doesNotContain("resume");
+  }
+
+  @Test
+  void theSourceRemovesItsMappingsBeforeItIsDemoted() throws IOException {
+    volumes("linear");
+    vm("running", ":");
+    drbd("cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----");
+
+    assertThat(run("send")).isEmpty();
+    assertThat(changes())
+        .containsExactly(
+            "two-primaries=yes",
+            "migrate",
+            "dmsetup remove",
+            "role secondary",
+            "two-primaries=no",
+            "resume");
+  }
+
+  @Test
+  void aVolumeWithASnapshotIsNotActivatedOnTwoNodes() throws IOException {
+    volumes("snapshot-origin");
+    vm("running", ":");
+    drbd("cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----");
+
+    assertThat(run("send")).contains("is not a linear volume").endsWith("exit 1");
+    assertThat(changes()).isEmpty();
   }
 
   @Test
@@ -153,6 +185,17 @@ final class MigrationScriptTest {
     assertThat(run("send")).contains("--shared-secret=***").doesNotContain("hidden");
   }
 
+  private void volumes(String type) throws IOException {
+    layers =
+        """
+        web: { type: kvm, image: debian/13, storage: { over: /dev/disk/by-id/virtio-store1, disks: { system: 1G } } }
+        """;
+    node.with(
+        "dmsetup",
+        "case $1 in info) echo web--vg-web--system ;; table) echo 0 8 %s 147:0 0 ;; esac"
+            .formatted(type));
+  }
+
   private void drbd(String state) throws IOException {
     node.write("proc/drbd", " 0: " + state + "\n");
   }
@@ -166,24 +209,20 @@ final class MigrationScriptTest {
   }
 
   private String run(String verb) {
-    Stack stack =
-        Stack.of(
-            """
-            r0: { type: drbd, over: /dev/disk/by-id/virtio-store1, nodes: [n1, n2] }
-            web: { type: kvm, over: r0, image: debian/13, network: lan }
-            """);
+    Stack stack = Stack.of(layers);
+    Drbd resource = stack.context().cluster().mobility(stack.layer("web")).resource().orElseThrow();
     String script =
         new LiveMigration(
                 (VirtualMachine) stack.layer("web"),
-                (Drbd) stack.layer("r0"),
+                resource,
                 new NodeName("n1"),
                 new NodeName("n2"),
                 IpAddress.parse("10.0.254.2").orElseThrow(),
                 stack.context())
             .script()
             .text()
-            .replace("/run/cairn/migration/r0", "run")
-            .replace("/var/lib/cairn/holder/r0", "mark")
+            .replace("/run/cairn/migration/" + resource.name(), "run")
+            .replace("/var/lib/cairn/holder/" + resource.name(), "mark")
             .replaceFirst("(?m)^role\\(\\).*\n", "");
     return node.run("cd %s; set -- %s\n%s".formatted(root, verb, script));
   }
@@ -191,7 +230,7 @@ final class MigrationScriptTest {
   /** The calls that change the VM, the roles or the data. */
   private List<String> changes() throws IOException {
     String change =
-        ".*?(two-primaries=\\w+|migrate|resume|destroy|role \\w+|--discard-my-data|systemctl \\w+).*";
+        ".*?(two-primaries=\\w+|migrate|resume|destroy|role \\w+|dmsetup remove|--discard-my-data|systemctl \\w+).*";
     return node.calls().stream()
         .filter(call -> call.matches(change))
         .map(call -> call.replaceFirst(change, "$1"))
