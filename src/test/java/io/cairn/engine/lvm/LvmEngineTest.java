@@ -107,6 +107,22 @@ class LvmEngineTest {
         .doesNotContain(Condition.grown(new LayerName("DRBDVG"), N1));
   }
 
+  @Test
+  void createsAVolumeAfterItsGroupHasGrown() {
+    Stack stack =
+        Nodes.applied(
+            Nodes.APPLIED.replace("size: 10G, cache", "size: 12G, cache")
+                + "more: { type: lv, over: DRBDVG, size: 1G }\n",
+            "2.03.16");
+
+    assertThat(on(ENGINE.plan(stack.context()), "n1"))
+        .filteredOn(step -> Stack.ids(List.of(step)).contains("more/create@n1"))
+        .singleElement()
+        .satisfies(
+            step ->
+                assertThat(step.needs()).contains(Condition.grown(new LayerName("DRBDVG"), N1)));
+  }
+
   /** The group on a volume with one extent less than fit where data begin after 1 MiB. */
   private static List<String> planWithDataFrom(String start) {
     Stack stack = Nodes.applied(Nodes.APPLIED, "2.03.16");

@@ -95,6 +95,7 @@ final class LvPlanner {
         .needs(
             Condition.ready(layers.name(), node),
             Condition.active(layers.name(), node),
+            Condition.grown(layers.name(), node),
             VgPlanner.prepared(layers.name(), node),
             VgRepair.repaired(layers.name(), node),
             CachePlanner.freed(layers.name(), node),
