@@ -30,7 +30,10 @@ public record VmConsole(VirtualMachine layer) {
         .findFirst();
   }
 
-  /** Carries VNC; empty under Xen. The running VM may be older than its definition. */
+  /**
+   * Carries VNC; empty under Xen. The running VM may be older than its definition. {@code vcpucount
+   * --live} fails with libvirt's message if the VM has stopped.
+   */
   public Optional<String> screen() {
     return Optional.of(
             Script.of(

@@ -143,7 +143,7 @@ final class VmRules {
                     .saw("no such file", "a disk image")
                     .because(
                         layer.name() + " is created from this image.",
-                        "Copy the image to the node:\nscp FILE " + Shell.quote(node + ":" + path)))
+                        "Copy the image to the node:\nscp FILE " + node + ":" + Shell.quote(path)))
         .toList();
   }
 

@@ -1,5 +1,5 @@
 /**
- * Rehearsals: a standby starts a service on an LVM snapshot of its replica, which is what a power
+ * Rehearsals: a standby starts a workload on an LVM snapshot of its replica, which is what a power
  * cut would leave, and discards it.
  *
  * <p>No script of a failover knows of them. A rehearsal watches the node, and gives way.
