@@ -1,6 +1,7 @@
 package io.cairn.engine.machine;
 
 import io.cairn.contract.Context;
+import io.cairn.contract.fact.DeviceNames;
 import io.cairn.contract.readiness.ReadinessProbe;
 import io.cairn.contract.step.Command;
 import io.cairn.contract.step.DrbdShell;
@@ -41,7 +42,12 @@ public record LiveMigration(
 
   /** The steps, each to run after the one before. */
   public List<Step> steps() {
-    return List.of(prepareTarget(), prepareSource(), copyKey(), receive(), send(), takeOver());
+    return Stream.of(
+            List.of(prepareTarget(), prepareSource(), copyKey()),
+            vm.volumes().isDedicated() ? List.of(recordTables(), copyTables()) : List.<Step>of(),
+            List.of(receive(), send(), takeOver()))
+        .flatMap(List::stream)
+        .toList();
   }
 
   /** Ends an unfinished migration on that node, and waits until its side has cleaned up. */
@@ -95,6 +101,21 @@ public record LiveMigration(
     return step("copy-key", from)
         .says("Copy the TLS key from " + to, "each node must know the other")
         .carries(to, Command.exec("cat", "--", key()), Command.script("cat > " + key()))
+        .build();
+  }
+
+  private Step recordTables() {
+    return step("record-tables", from)
+        .says("Record the device-mapper tables of the volumes", "the target maps them without LVM")
+        .runs(Command.exec("/bin/sh", script().path(), "tables"))
+        .build();
+  }
+
+  private Step copyTables() {
+    String tables = directory() + "/tables";
+    return step("copy-tables", to)
+        .says("Copy the tables from " + from, "this node is the target")
+        .carries(from, Command.exec("cat", "--", tables), Command.script("cat > " + tables))
         .build();
   }
 
@@ -195,7 +216,7 @@ public record LiveMigration(
             .with("unit", vmUnit())
             .with("group", group.map(layer -> layer.name().text()).orElse(""))
             .with("groupUnit", group.flatMap(layer -> Units.active(layer, cluster)).orElse(""))
-            .with("boot", boot.map(layer -> layer.name().text()).orElse(""))
+            .with("boot", boot.map(volume -> mapping(group.orElseThrow(), volume)).orElse(""))
             .with("bootTarget", boot.map(_ -> DomainXml.target(vm.hardware().bus(), 0)).orElse(""))
             .with("lock", Locks.NODE)
             .withShell("masked", DrbdShell.MASKED)
@@ -203,6 +224,10 @@ public record LiveMigration(
             .withShell("address", host)
             .withShell("listen", "pf=ip%d,bind=%s".formatted(address.isIpv4() ? 4 : 6, host))
             .text());
+  }
+
+  private static String mapping(Layer group, Layer volume) {
+    return DeviceNames.mapped(group.name(), volume.name()).text().replaceFirst(".*/", "");
   }
 
   /** Named after the resource, because fence-peer.sh looks there. */

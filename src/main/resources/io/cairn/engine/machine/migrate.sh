@@ -1,12 +1,15 @@
 ## The two sides of a live migration. Cairn puts it below /run, and runs each side as a transient unit.
-# sh migrate.sh send|end-send|receive|end-receive|await-demotion
+# sh migrate.sh tables|send|end-send|receive|end-receive|await-demotion
 # The end- verbs are the units' ExecStopPost=, so they run however a migration ends, also without Cairn.
 #
 # The VM arrives paused. Only the source resumes it, after DRBD has confirmed that the source is secondary and cannot be
 # promoted again. So the target writes nothing while both nodes are primary, and may discard its replica after a split brain.
 #
-# If the disks are linear volumes in a volume group on the resource, both nodes have them active meanwhile. Such a mapping has
-# no state, and the target does not write LVM's metadata. A node removes its mappings before it is demoted.
+# If the disks are linear volumes in a volume group on the resource, both nodes have them mapped meanwhile. Such a mapping has
+# no state. A node removes its mappings before it is demoted.
+#
+# With automatic failover, a target that loses its peer has its I/O suspended until it is demoted. A program that reads the device
+# at that moment cannot be killed, and prevents the demotion (drbd_int.h, inc_ap_bio). So neither LVM nor udev reads it there.
 set -eu
 export LC_ALL=C
 name=@name@ resource=@resource@ directory=@directory@ port=@port@
@@ -17,6 +20,7 @@ tls=cert=$directory/key.pem,cafile=$directory/key.pem,verify=1,keepalive,keepidl
 target="qemu+unix:///system?socket=$directory/target.sock"
 minor=$(drbdadm sh-dev "$resource")
 minor=${minor#/dev/drbd}
+rule=/run/udev/rules.d/59-cairn-migration-$name.rules
 discard=
 
 fail() { echo "$*" >&2; exit 1; }
@@ -42,8 +46,11 @@ drbd() { masked drbdadm "$@" "$resource"; }
 two_primaries() { drbd net-options "--allow-two-primaries=$1"; }
 allows_two_primaries() { drbdsetup show "$resource" | grep -q allow-two-primaries; }
 
-# Without LVM, which would read the DRBD device, and block while its I/O is suspended.
-mappings() { dmsetup info --columns --noheadings --options name --select "vg_name=$group"; }
+# On a node without any mapping, dmsetup says so on its standard output (dmsetup.c, _process_all).
+mappings() {
+  found=$(dmsetup info --columns --noheadings --options name --select "vg_name=$group") || return 1
+  [ "$found" = 'No devices found' ] || echo "$found"
+}
 unmap() {
   [ -n "$group" ] || return 0
   mapped=$(mappings) || return 1
@@ -67,28 +74,31 @@ target_answers() { timeout 30 virsh --quiet --connect "$target" domstate -- "$na
 
 # libvirt opens the disk of an inactive domain to measure it (qemu_driver.c, qemuDomainGetBlockInfo).
 target_has_disks() { [ -z "$group" ] || timeout 30 virsh --quiet --connect "$target" domblkinfo -- "$name" "$boot_target" > /dev/null 2>&1; }
-is_activated_or_lost() { ! in_sync Primary/Primary || target_has_disks; }
+is_mapped_or_lost() { ! in_sync Primary/Primary || target_has_disks; }
 
-require_linear_volumes() {
-  [ -n "$group" ] || return 0
-  for mapping in $(mappings); do
-    [ "$(dmsetup table -- "$mapping" | cut -d ' ' -f 3 | sort -u)" = linear ] ||
-      fail "$mapping is not a linear volume, so two nodes cannot have it active; move the VM with --offline"
+# A line for each volume: NAME,UUID,,FLAGS,SEGMENT... (dmsetup(8), CONCISE FORMAT), with DRBD for the device, whose number is 147.
+tables() {
+  mapped=$(mappings)
+  for mapping in $mapped; do
+    dmsetup table --concise -- "$mapping" | sed -E "s/^([^,]*,[^,]*,)[0-9]*/\\1/; s/ 147:$minor / DRBD /g" |
+      grep -E -x '[^,]+,LVM-[^,]+,,r[ow](,[0-9]+ [0-9]+ linear DRBD [0-9]+)+' ||
+      fail "$mapping is not a linear volume on $resource, so two nodes cannot have it active; move the VM with --offline"
   done
 }
+require_same_tables() { [ -z "$group" ] || [ "$(tables)" = "$(cat "$directory/tables")" ] || fail "a volume of $group was changed meanwhile"; }
 
 send() {
-  require_linear_volumes
   socat -b 262144 "UNIX-LISTEN:$directory/target.sock,fork,unlink-early" \
     "OPENSSL:@address@:$port,$tls,commonname=cairn-migration,connect-timeout=5" &
   await 45 target_answers || fail "cannot reach libvirt on the target through TCP port $port: $(tail -n 1 "$directory/refusal")"
   in_sync Primary/Secondary || fail "the replicas are not in sync: $state"
   two_primaries yes
   await 60 in_sync Primary/Primary || fail "the target was not promoted: $state"
-  await 120 is_activated_or_lost || fail "the target has not activated the volumes of $group"
+  await 120 is_mapped_or_lost || fail "the target has not mapped the volumes of $group"
   in_sync Primary/Primary || fail "the replicas are not in sync: $state"
   # --auto-converge slows down a guest that changes its memory faster than the link carries it (virsh(1), migrate)
   libvirt migrate --live --suspend --p2p --tunnelled --auto-converge --abort-on-error -- "$name" "$target"
+  require_same_tables
   unmap
   in_sync Primary/Primary || fail "the replicas are not in sync: $state"
   role secondary
@@ -150,18 +160,25 @@ promote() {
   : > "$directory/incoming"
   role primary
   @writeMarker@
-  # in the background, so that a lost link is noticed meanwhile
-  [ -z "$group" ] || activate &
+  [ -z "$group" ] || map
 }
 
 # The source waits for the boot disk, so that comes last.
-activate() {
-  set -- --activate y --devices "/dev/drbd$minor" --config global/metadata_read_only=1
-  lvchange "$@" --select "vg_name=$group && lv_name!=$boot"
-  lvchange "$@" -- "$group/$boot"
+map() {
+  tables=$(grep -v -F -- "$boot," "$directory/tables" || true; grep -F -- "$boot," "$directory/tables")
+  dmsetup create --concise "$(echo "$tables" | sed "s/ DRBD / 147:$minor /g" | paste -s -d ';')"
+}
+
+# udev would run blkid on a new mapping, and again whenever libvirt closes it. Debian's 56-lvm.rules sets the name of the group,
+# and 60-persistent-storage-dm.rules obeys the flag.
+hide_from_udev() {
+  mkdir -p "${rule%/*}"
+  echo "ENV{DM_VG_NAME}==\"$group\", ENV{DM_UDEV_DISABLE_DISK_RULES_FLAG}=\"1\", OPTIONS:=\"nowatch\"" > "$rule"
+  udevadm control --reload
 }
 
 receive() {
+  [ -z "$group" ] || hide_from_udev
   socat -b 262144 "OPENSSL-LISTEN:$port,@listen@,reuseaddr,fork,$tls" UNIX-CONNECT:/run/libvirt/libvirt-sock &
   read_clock
   heard=$now
@@ -191,7 +208,7 @@ is_gone() { case $(vm_state) in 'shut off'*) ;; *) destroy || true; return 1 ;; 
 stay_primary() {
   echo "$resource is still primary here, because its device is open. The VM has written nothing here. On this node, run:
   virsh destroy $name; ${group:+dmsetup remove --select vg_name=$group; }drbdadm secondary $resource && drbdadm adjust $resource
-If 'cairn status' then reports a split brain, keep the other node." > "$directory/unresolved"
+If that fails, reboot this node. If 'cairn status' then reports a split brain, keep the other node." > "$directory/unresolved"
   systemd-run --quiet --collect --unit="cairn-demotion-$resource" /bin/sh "$directory/migrate.sh" await-demotion || true
   await 40 is_settled || true
   fail "$(cat "$directory/unresolved")"
@@ -200,7 +217,7 @@ If 'cairn status' then reports a split brain, keep the other node." > "$director
 # A stale "incoming" would make the fence-peer handler refuse every promotion.
 await_demotion() {
   while drbd_is '* ro:Primary/*'; do sleep 1; done
-  rm -f "$directory/incoming"
+  rm -f "$directory/incoming" "$rule"
 }
 
 # systemd has ended the tunnel by now, so the source can no longer resume the VM.
@@ -209,6 +226,8 @@ end_receive() {
     : # never promoted
   elif [ -e "$directory/arrived" ] || runs_here || vm_state | grep -q '^running'; then
     systemctl start --no-block -- "cairn-$resource.target"
+    # a backup may have frozen the guest just before it left, and cannot thaw it here
+    timeout 20 virsh --quiet --connect qemu:///system domfsthaw -- "$name" > /dev/null 2>&1 || true
   else
     rm -f "$mark"
     await 120 is_gone || true
@@ -220,11 +239,12 @@ end_receive() {
       drbd disconnect --force || true
     fi
   fi
-  rm -f "$directory/incoming"
+  rm -f "$directory/incoming" "$rule"
   settle
 }
 
 case $1 in
+  tables) tables > "$directory/tables" ;;
   send) send ;;
   end-send) end_send ;;
   receive) receive ;;

@@ -74,10 +74,11 @@ final class MigrationScriptTest {
 
   @Test
   void theSourceRemovesItsMappingsBeforeItIsDemoted() throws IOException {
-    volumes("linear");
+    volumes("linear 147:0 2048");
     vm("running", ":");
     drbd("cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----");
 
+    assertThat(run("tables")).isEmpty();
     assertThat(run("send")).isEmpty();
     assertThat(changes())
         .containsExactly(
@@ -89,14 +90,36 @@ final class MigrationScriptTest {
             "resume");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"snapshot-origin 252:9", "linear 147:0 2048,8 8 linear 8:16 2048"})
+  void onlyLinearVolumesOnTheResourceAreMappedOnTwoNodes(String segments) throws IOException {
+    volumes(segments);
+
+    assertThat(run("tables")).contains("is not a linear volume").endsWith("exit 1");
+  }
+
   @Test
-  void aVolumeWithASnapshotIsNotActivatedOnTwoNodes() throws IOException {
-    volumes("snapshot-origin");
+  void theVmIsNotResumedWithATableThatIsOutOfDate() throws IOException {
+    volumes("linear 147:0 2048");
     vm("running", ":");
     drbd("cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----");
+    assertThat(run("tables")).isEmpty();
+    volumes("linear 147:0 4096");
 
-    assertThat(run("send")).contains("is not a linear volume").endsWith("exit 1");
-    assertThat(changes()).isEmpty();
+    assertThat(run("send")).contains("was changed meanwhile").endsWith("exit 1");
+    assertThat(changes()).doesNotContain("role secondary", "resume");
+  }
+
+  @Test
+  void aTargetWithoutAnyMappingIsDemoted() throws IOException {
+    volumes("linear 147:0 2048");
+    node.with("dmsetup", "[ $1 = info ] && echo No devices found");
+    vm("paused (user)", ":");
+    drbd(ALONE.formatted("Primary"));
+    node.write("run/incoming", "");
+
+    assertThat(run("end-receive")).isEmpty();
+    assertThat(changes()).containsExactly("destroy", "role secondary", "--discard-my-data");
   }
 
   @Test
@@ -185,15 +208,15 @@ final class MigrationScriptTest {
     assertThat(run("send")).contains("--shared-secret=***").doesNotContain("hidden");
   }
 
-  private void volumes(String type) throws IOException {
+  private void volumes(String segments) throws IOException {
     layers =
         """
         web: { type: kvm, image: debian/13, storage: { over: /dev/disk/by-id/virtio-store1, disks: { system: 1G } } }
         """;
     node.with(
         "dmsetup",
-        "case $1 in info) echo web--vg-web--system ;; table) echo 0 8 %s 147:0 0 ;; esac"
-            .formatted(type));
+        "case $1 in info) echo web--vg-web--system ;; table) echo $4,LVM-x,7,rw,0 8 %s ;; esac"
+            .formatted(segments));
   }
 
   private void drbd(String state) throws IOException {
@@ -222,6 +245,7 @@ final class MigrationScriptTest {
             .script()
             .text()
             .replace("/run/cairn/migration/" + resource.name(), "run")
+            .replace("/run/udev/", "udev/")
             .replace("/var/lib/cairn/holder/" + resource.name(), "mark")
             .replaceFirst("(?m)^role\\(\\).*\n", "");
     return node.run("cd %s; set -- %s\n%s".formatted(root, verb, script));
