@@ -1,6 +1,6 @@
 # The copy of an encrypted disk is written only through the throwaway mapping, and nothing is left after a failure or a kill.
 # There is no device-mapper here, so the mapping is the loop device itself; losetup(8) also defers a detach while it is in use.
-mount -t tmpfs test /dev/mapper
+mount --mkdir -t tmpfs test /dev/mapper
 program cryptsetup <<END
 [ ! -e "$work/cryptsetup-fails" ] || ! echo "\$*" | grep -q -f "$work/cryptsetup-fails" || { echo 'imitated failure'; exit 1; }
 case \$1 in

@@ -39,7 +39,7 @@ class ThinningTest {
       String script, String calls, @TempDir Path folder) throws Exception {
     String first =
         """
-        verb=run from=. run=. before='' at=02:00 now=9 last=0
+        verb=run from=. run=. before='' volumes='' at=02:00 now=9 last=0
         look() { echo look >> asked; }
         open_place() { echo open_place >> asked; }
         hold_files() { :; }

@@ -55,7 +55,7 @@ class TrialOfAMachineTest {
   private void run(String script) throws Exception {
     String around =
         """
-        home=. run=. layer=vm from=device encrypted='' RESTIC_CACHE_DIR=./cache trial='cp "$copy" started'
+        home=. run=. layer=vm from=device encrypted='' volumes='' RESTIC_CACHE_DIR=./cache trial='cp "$copy" started'
         progress() { :; }
         last_lines() { echo "failed: $1"; }
         blockdev() { echo 4; }
