@@ -31,7 +31,8 @@ record OvfElement(Element element) {
       builder.setErrorHandler(new DefaultHandler());
       return new OvfElement(builder.parse(new ByteArrayInputStream(xml)).getDocumentElement());
     } catch (ParserConfigurationException | SAXException | IOException e) {
-      throw new OvfDescriptor.Unreadable("it is not valid XML: " + e.getMessage());
+      throw new OvfDescriptor.Unreadable(
+          "it is not valid XML: " + String.valueOf(e.getMessage()).replaceFirst("\\.$", ""));
     }
   }
 
