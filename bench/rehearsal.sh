@@ -31,7 +31,7 @@ rate() { # COMMAND...: the mean while it runs
 rehearse() { on db2 'systemctl start cairn-rehearse-db.service && [ ! -e /var/lib/cairn/rehearsal/db.inconclusive ] && [ ! -e /var/lib/cairn/rehearsal/db.failed ]'; }
 
 measure ./cairn lab up -f "$file" > /dev/null
-measure on db1 'cd / && runuser -u postgres -- pgbench --initialize --quiet && drbdsetup wait-sync-resource db-drbd' > /dev/null
+measure on db1 'cd / && runuser -u postgres -- pgbench --initialize --quiet && until grep -q ds:UpToDate/UpToDate /proc/drbd; do sleep 1; done' > /dev/null
 on db1 'setsid --fork runuser -u postgres -- pgbench --client=2 --time=3600 --progress=1 < /dev/null > /dev/null 2> progress'
 measure on db1 'until grep -q "^progress: 10" progress; do sleep 1; done' > /dev/null
 for _ in 1 2; do
