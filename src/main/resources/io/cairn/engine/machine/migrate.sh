@@ -21,7 +21,7 @@ target="qemu+unix:///system?socket=$directory/target.sock"
 minor=$(drbdadm sh-dev "$resource")
 minor=${minor#/dev/drbd}
 rule=/run/udev/rules.d/59-cairn-migration-$name.rules
-discard=
+discard='' thaw=''
 
 fail() { echo "$*" >&2; exit 1; }
 libvirt() { virsh --quiet --connect qemu:///system "$@"; }
@@ -226,8 +226,7 @@ end_receive() {
     : # never promoted
   elif [ -e "$directory/arrived" ] || runs_here || vm_state | grep -q '^running'; then
     systemctl start --no-block -- "cairn-$resource.target"
-    # a backup may have frozen the guest just before it left, and cannot thaw it here
-    timeout 20 virsh --quiet --connect qemu:///system domfsthaw -- "$name" > /dev/null 2>&1 || true
+    thaw=yes
   else
     rm -f "$mark"
     await 120 is_gone || true
@@ -240,6 +239,9 @@ end_receive() {
     fi
   fi
   rm -f "$directory/incoming" "$rule"
+  # A backup may have frozen the guest just before it left, and cannot thaw it here. The fence-peer handler waits while "incoming"
+  # exists, so this comes after the removal.
+  [ -z "$thaw" ] || timeout 20 virsh --quiet --connect qemu:///system domfsthaw -- "$name" > /dev/null 2>&1 || true
   settle
 }
 
