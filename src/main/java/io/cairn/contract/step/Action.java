@@ -13,9 +13,9 @@ public sealed interface Action {
   }
 
   /**
-   * A secret copied from another node to the step's node through Cairn's two connections: the
-   * output of {@code read} there is the standard input of {@code write} here. It is never shown,
-   * logged or journalled.
+   * Data copied from another node to the step's node through Cairn's two connections: the output of
+   * {@code read} there is the standard input of {@code write} here. It may be secret, so it is
+   * never shown, logged or journalled.
    */
   record Carry(NodeName from, Command read, Command write) implements Action {}
 

@@ -193,7 +193,7 @@ public record Step(
       return this;
     }
 
-    /** Makes the step copy a secret from another node. */
+    /** Makes the step copy data, which may be secret, from another node. */
     public Builder carries(NodeName from, Command read, Command write) {
       carried = Optional.of(new Action.Carry(from, read, write));
       return this;
@@ -242,7 +242,7 @@ public record Step(
 
     public Step build() {
       if (carried.isPresent() && !commands.isEmpty()) {
-        throw new IllegalStateException("a step either runs commands or carries a secret");
+        throw new IllegalStateException("a step either runs commands or carries data");
       }
       return new Step(
           subject.word() + "/" + verb + "@" + node,

@@ -113,7 +113,7 @@ final class PlanCommands {
         labelled(lines, "", prompt("$ ", upload.write()));
       }
       case Action.Carry(var from, var read, var write) -> {
-        text(lines, "carry", "a secret from " + from + ", which Cairn neither shows nor stores:");
+        text(lines, "carry", "data from " + from + ", which Cairn neither shows nor stores:");
         labelled(lines, "", prompt(from + " $ ", read));
         labelled(lines, "", prompt("$ ", write));
       }

@@ -178,7 +178,7 @@ public final class Runbook {
           fenced(block("only if", step.guards(), List.of()));
         }
         line(
-            "Copy a secret from %s to %s. Run this on a host that can log in to both; the secret"
+            "Copy data from %s to %s. Run this on a host that can log in to both; the data"
                     .formatted(from, step.node())
                 + " passes through the pipe and is never displayed:");
         fenced(remote(from, read) + " |\n  " + remote(step.node(), write) + "\n" + STATUS);
