@@ -11,12 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The manual's page of results. */
 record TestedPage(Path root, Results results, Checkout checkout) {
   static final Path FILE = Path.of("docs/tested.md");
 
   static final String CHANGED = ", changed since";
+
+  private static final String NOT_TESTED = "## Not tested";
 
   static void write(Path root) throws IOException {
     Files.writeString(root.resolve(FILE), of(root));
@@ -31,7 +34,7 @@ record TestedPage(Path root, Results results, Checkout checkout) {
     return """
         # Tested scenarios
 
-        <!-- Generated from scenarios/results.tsv and scenarios/untested.md by the scenario runner. -->
+        <!-- Generated from scenarios/results.tsv, scenarios/untested.md and the sections "Not tested" by the scenario runner. -->
 
         The latest result of each [scenario](dev/scenarios.md) on lab VMs. Some features [cannot run there](#cannot-run-in-the-lab), or have
         [no scenario yet](#no-scenario-yet). "Changed since" marks a pass after which the scenario, its fixture or the code that it covers had changed
@@ -63,6 +66,12 @@ record TestedPage(Path root, Results results, Checkout checkout) {
         | fixture | accelerator | versions |
         |---|---|---|
         %s
+        %s
+        ## No scenario yet
+
+        Each of these pages ends with the cases that are not tested. Most of those that the lab can run have unit tests, or have been tried by hand
+        on some earlier version.
+
         %s"""
         .formatted(
             features(scenarios),
@@ -73,7 +82,24 @@ record TestedPage(Path root, Results results, Checkout checkout) {
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining()),
-            Files.readString(root.resolve(ScenarioFile.DIRECTORY).resolve("untested.md")));
+            Files.readString(root.resolve(ScenarioFile.DIRECTORY).resolve("untested.md")),
+            untestedSections());
+  }
+
+  /** Links to the sections "Not tested", under the titles of their pages. */
+  private String untestedSections() throws IOException {
+    Path manual = root.resolve(FILE).getParent();
+    StringBuilder text = new StringBuilder();
+    try (Stream<Path> files = Files.walk(manual)) {
+      for (Path page : files.filter(file -> file.toString().endsWith(".md")).sorted().toList()) {
+        List<String> lines = Files.readAllLines(page);
+        if (lines.contains(NOT_TESTED)) {
+          String title = lines.getFirst().replaceFirst("^# ", "");
+          text.append("- [%s](%s#not-tested)\n".formatted(title, manual.relativize(page)));
+        }
+      }
+    }
+    return text.toString();
   }
 
   private String features(List<Scenario> scenarios) throws IOException {
