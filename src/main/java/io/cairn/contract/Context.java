@@ -444,6 +444,10 @@ public final class Context {
     return engines.of(layer, Workload.class).flatMap(engine -> engine.restoreObstacle(layer, this));
   }
 
+  public Optional<String> swapObstacle(Layer layer) {
+    return engines.of(layer, Workload.class).flatMap(engine -> engine.swapObstacle(layer, this));
+  }
+
   /** The path of a container's or VM's own files; empty for other layers. */
   public Optional<String> files(Layer layer) {
     return engines.of(layer, Workload.class).flatMap(engine -> engine.files(layer, this));

@@ -29,6 +29,14 @@ public interface Workload extends LayerEngine {
   }
 
   /**
+   * The reason why the layer's files cannot be moved aside for restored ones now, even with the
+   * layer stopped meanwhile; sentences that end with the remedy.
+   */
+  default Optional<String> swapObstacle(Layer layer, Context context) {
+    return Optional.empty();
+  }
+
+  /**
    * Shell for a restore test: starts the layer from its restored data, without a network, checks it
    * and stops it. Empty where the layer cannot be tested so.
    *

@@ -110,7 +110,8 @@ public final class InPlaceRestore {
 
   private static Feasibility refused(Layer layer) {
     return new Feasibility.Refused(
-        layer.name() + " is of type " + layer.type() + ", which is not backed up.");
+        "%s is of type %s, which has no backup of its own. Name the layer that holds the data."
+            .formatted(layer.name(), layer.type()));
   }
 
   private Optional<Feasibility> plan(List<Layer> layers, String id) {
@@ -153,11 +154,16 @@ public final class InPlaceRestore {
 
   private Optional<Feasibility> hasClients() {
     return uses.stream()
-        .flatMap(use -> context.restoreObstacle(use.layer()).stream())
+        .flatMap(use -> clientsOf(use.layer()).stream())
         .findFirst()
-        .map(
-            why ->
-                new Feasibility.Refused(why + " Unmount the disk on the initiator, and log out."));
+        .map(Feasibility.Refused::new);
+  }
+
+  private Optional<String> clientsOf(Layer layer) {
+    return context
+        .restoreObstacle(layer)
+        .map(why -> why + " Unmount the disk on the initiator, and log out.")
+        .or(() -> context.swapObstacle(layer));
   }
 
   /**

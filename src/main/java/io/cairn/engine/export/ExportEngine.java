@@ -59,15 +59,36 @@ public final class ExportEngine implements Activatable, Workload, Monitored {
   /** An initiator would log in again, and write its cached blocks over the restored ones. */
   @Override
   public Optional<String> restoreObstacle(Layer layer, Context context) {
-    ExportServer server = ExportServer.of(layer, context.cluster());
-    return server.nodes().stream()
-        .flatMap(node -> context.facts(node).stream())
-        .flatMap(facts -> ExportFacts.of(server, facts).initiators(layer.name()).stream())
+    return facts(layer, context)
+        .flatMap(facts -> facts.initiators(layer.name()).stream())
         .findFirst()
         .map(
             initiator ->
                 "%s is logged in to %s, and would corrupt the restored disk."
                     .formatted(initiator, layer.name()));
+  }
+
+  /**
+   * An NFS file handle names an inode, and stays valid if the file leaves the exported directory
+   * (exports(5), no_subtree_check). The client would continue to write to the replaced file.
+   */
+  @Override
+  public Optional<String> swapObstacle(Layer layer, Context context) {
+    return facts(layer, context)
+        .flatMap(facts -> facts.nfsClients().stream())
+        .findFirst()
+        .map(
+            client ->
+                ("%s is connected to the NFS server of %s, and its writes to open files would be"
+                        + " lost. Unmount the exports on all clients, or restore with --to.")
+                    .formatted(client, layer.name()));
+  }
+
+  private static Stream<ExportFacts> facts(Layer layer, Context context) {
+    ExportServer server = ExportServer.of(layer, context.cluster());
+    return server.nodes().stream()
+        .flatMap(node -> context.facts(node).stream())
+        .map(facts -> ExportFacts.of(server, facts));
   }
 
   @Override

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param secrets the time at which each secret was set, by its key
  * @param foreign the administrator's own exports, as long as Cairn has not set up the server
  * @param sessions the iSCSI sessions, each as the layer and the initiator
+ * @param nfsClients the addresses that are connected to the NFS server
  * @param denials the SMB shares that refused a test of write access, each with the reason
  * @param isUntested whether that test failed
  */
@@ -33,6 +34,7 @@ record ExportFacts(
     Map<String, Long> secrets,
     List<String> foreign,
     List<String> sessions,
+    List<String> nfsClients,
     Optional<String> obstacle,
     List<String> denials,
     boolean isUntested) {
@@ -41,6 +43,7 @@ record ExportFacts(
     secrets = Map.copyOf(secrets);
     foreign = List.copyOf(foreign);
     sessions = List.copyOf(sessions);
+    nfsClients = List.copyOf(nfsClients);
     denials = List.copyOf(denials);
   }
 
@@ -96,6 +99,7 @@ record ExportFacts(
             .collect(Collectors.toMap(words -> words[0], words -> Long.parseLong(words[1]))),
         values(lines, "foreign").toList(),
         values(lines, "session").toList(),
+        values(lines, "client").toList(),
         values(lines, "obstacle").findFirst(),
         values(lines, "denied").toList(),
         lines.contains("untested yes"));

@@ -118,6 +118,12 @@ check() {
   [ "$version3" = -3 ] || check_version3
 }
 
+# NFSv3 has no sessions, so this lists connections. Those from the server's own address are health checks.
+sessions() {
+  ss --no-header --numeric --tcp state established "sport = :$port" |
+    awk '{ sub(/:[0-9]+$/, "", $3); sub(/:[0-9]+$/, "", $4) } $3 != $4 && !seen[$4]++ { print "client " $4 }'
+}
+
 # NFSv3, in the notation of /proc/fs/nfsd/versions. Its ports are those of NfsVersion3.java.
 version3=-3
 if grep --quiet --no-messages --line-regexp vers3=y /etc/nfs.conf.d/cairn.conf; then

@@ -142,6 +142,16 @@ final class ExportPlanTest {
   }
 
   @Test
+  void filesAreNotSwappedUnderAnNfsClient() {
+    FileServer server = FileServer.of(HOME).running(HOME);
+    assertThat(server.stack().context().swapObstacle(server.stack().layer("home"))).isEmpty();
+
+    Stack stack = server.replies("n1", "unit active", "client 10.1.0.7").stack();
+    assertThat(stack.context().swapObstacle(stack.layer("home")))
+        .hasValueSatisfying(why -> assertThat(why).startsWith("10.1.0.7 is connected"));
+  }
+
+  @Test
   void aServerWhoseLastExportLeftTheFileIsRemoved() {
     FileServer server = FileServer.of(HOME).running(HOME);
     server
