@@ -268,7 +268,8 @@ copy_volume() {
   fi
   [ -z "$hold" ] || quiesce
   if [ -n "$thin" ]; then set -- --setactivationskip n; else set -- --extents 20%ORIGIN; fi
-  said=$(lvcreate --quiet --quiet --snapshot "$@" --addtag cairn-backup --name "${copy#*/}" "$of" 2>&1) || copy=
+  # Each change would leave a file in /etc/lvm/archive for 30 days (lvm.conf(5), backup/retain_days).
+  said=$(lvcreate --config backup/archive=0 --quiet --quiet --snapshot "$@" --addtag cairn-backup --name "${copy#*/}" "$of" 2>&1) || copy=
   [ -z "$frozen" ] || resume
   [ -n "$copy" ] || read_live "no snapshot of $of: $(last_lines "$said" | tr -s '\n ' '  ' | sed 's/^ //; s/[. ]*$//' | cut -c 1-300)"
 }
@@ -317,7 +318,7 @@ clean() {
   elif [ -n "${copy-}" ] && lvs --noheadings --options lv_tags -- "$copy" 2> /dev/null | grep -q -w cairn-backup; then
     # udev may still have the device open for a moment
     waited=0
-    until lvremove --quiet --yes -- "$copy" > /dev/null 2>&1 || [ $waited -ge 20 ]; do
+    until lvremove --config backup/archive=0 --quiet --yes -- "$copy" > /dev/null 2>&1 || [ $waited -ge 20 ]; do
       waited=$((waited + 1)); sleep 1
     done
   fi

@@ -15,12 +15,13 @@ record() { write "$records.$1" "$(date +%s)
 $2"; }
 
 # LVM must not scan DRBD devices, whose I/O may be suspended. Nor may it be killed, since it suspends the replica's volume.
+# Each change would leave a file in /etc/lvm/archive for 30 days (lvm.conf(5), backup/retain_days).
 lvm_run() {
   own=$(lvmconfig devices/filter 2> /dev/null) || own=
   own=${own#filter=} own=${own#'['} own=${own%']'}
   tool=$1
   shift
-  "$tool" --config "devices { filter = [ \"r|^/dev/drbd|\"${own:+, $own} ] }" "$@" 8>&- 9>&-
+  "$tool" --config "devices { filter = [ \"r|^/dev/drbd|\"${own:+, $own} ] } backup { archive = 0 }" "$@" 8>&- 9>&-
 }
 
 # Sets $state to the last Cairn command, and to the connection, roles and disk states of all resources. It starts no process.
