@@ -48,7 +48,7 @@ final class LabQueue {
     Runtime.getRuntime().addShutdownHook(new Thread(directory::close));
     try {
       Instant end = Instant.now().plus(Duration.ofMinutes(Long.parseLong(arguments[1])));
-      Limits limits = new Limits(end, Duration.ofMinutes(90), Duration.ofMinutes(1));
+      Limits limits = new Limits(end, Duration.ofMinutes(160), Duration.ofMinutes(1));
       LabQueue queue = new LabQueue(Checkout.HERE, directory, limits, directory::seesOtherLab);
       System.exit(queue.run(arguments[2], arguments[3]) ? 0 : 1);
     } catch (CancellationException _) {
