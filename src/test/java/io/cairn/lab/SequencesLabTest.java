@@ -115,7 +115,7 @@ class SequencesLabTest {
     for (String node : List.of("db1", "db2")) {
       on(node, "/usr/lib/ocf/resource.d/cairn/node report && crm_resource --wait");
     }
-    nothingIsPromoted();
+    nothingIsPromoted(WAY_OUT);
 
     on("db1", "drbdadm attach r0");
     recoversWithAllWrites();
@@ -131,9 +131,9 @@ class SequencesLabTest {
     await("db1", "grep cs:StandAlone /proc/drbd");
     on("db1", "systemctl stop cairn-r0.target cairn-primary-r0 && drbdadm connect r0");
     await("db2", "grep ds:UpToDate/Diskless /proc/drbd");
-    nothingIsPromoted();
+    nothingIsPromoted(WAY_OUT);
     lab("disk replace db1 data");
-    nothingIsPromoted();
+    nothingIsPromoted("add to 'cairn apply' or 'cairn replace': --accept-data-loss r0");
 
     lab("power off db1");
     failoverIsRefused();
@@ -377,8 +377,10 @@ class SequencesLabTest {
     Acknowledged.await(program, 5);
   }
 
-  private void nothingIsPromoted() {
-    assertThat(program.cairn("status", "--lab").text()).contains("DRBD-51", WAY_OUT);
+  private void nothingIsPromoted(String wayOut) {
+    assertThat(program.cairn("status", "--lab").text())
+        .contains("DRBD-51")
+        .containsIgnoringWhitespaces(wayOut);
     program.cairn("apply", "--yes", "--lab").exits(1);
     for (String node : List.of("db1", "db2")) {
       on(
