@@ -70,7 +70,7 @@ class ResourceGroupLabTest {
         .replace(
             "while (accept",
             "open(my $wal, '>>', '/srv/wal/log') or die $!; $wal->autoflush(1);\nwhile (accept")
-        .replace("print $log $line;", "print $wal $line; $wal->sync; print $log $line;");
+        .replace("print $log $line", "print $wal $line and $wal->sync or die $!; print $log $line");
   }
 
   /** Waits until the service runs on that node, and has it store a record. */
