@@ -86,8 +86,11 @@ class GrowthLabTest {
     assertThat(program.on("left", SUMS + "; ls /srv/home").exits(0).text())
         .isEqualTo(before + "data\nlost+found\n");
     program.cairn("verify", "r0", "--lab").exits(0);
-    program.cairn("snapshot", "delete", "home", "good", "--yes", "--lab").exits(1);
+    // the file system, the resource and the volume name the same snapshots
+    program.cairn("snapshot", "create", "r0", "later", "--lab").exits(0);
+    program.cairn("snapshot", "delete", "home", "later", "--yes", "--lab").exits(0);
     program.cairn("snapshot", "delete", "homelv", "good", "--yes", "--lab").exits(0);
+    program.cairn("snapshot", "delete", "home", "good", "--yes", "--lab").exits(1);
     assertThat(program.cairn("snapshot", "list", "--lab").exits(0).text()).isEmpty();
   }
 
