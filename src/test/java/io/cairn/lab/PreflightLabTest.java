@@ -88,7 +88,7 @@ class PreflightLabTest {
       textBlock =
           """
           ext4    | DISK-02: Disk is not blank | DRBD-14: Disk is not blank | FS-02: Device is not blank | ext4
-          gpt     | DISK-02: Disk is not blank | DRBD-13: Disk is in use    | FS-02: Device is not blank | 1 /dev/disk/by-id/virtio-local
+          gpt     | DISK-02: Disk is not blank | DRBD-13: Disk is in use    | FS-02: Device is not blank | 1 named payroll
           lvm     | DISK-02: Disk is not blank | DRBD-14: Disk is not blank | FS-02: Device is not blank | LVM2_member
           md      | DISK-02: Disk is not blank | DRBD-14: Disk is not blank | FS-02: Device is not blank | linux_raid_member
           drbd    | DISK-02: Disk is not blank | DRBD-12: Disk belongs to an unknown DRBD resource | FS-02: Device is not blank | DRBD metadata
@@ -204,7 +204,7 @@ class PreflightLabTest {
         () ->
             preflight.isRefused(
                 "error DRBD-30: DRBD module is missing or not supported right: no drbd module for the running kernel",
-                "apt-get install linux-image-amd64"));
+                "apt-get install linux-image-$(dpkg --print-architecture)"));
   }
 
   @Test
