@@ -97,7 +97,10 @@ public record CacheCommands(LayerName group, LayerName volume) {
                   .withShell("hasAllColumns", "[ \"$#\" = 2 ]")
                   .withShell("dirtyBlocks", "$(($1))")
                   .withShell("dirtyMib", "$((left * $2 / 1048576))")
+                  .withShell("isUnfinished", "[ \"$left\" -gt 0 ]")
                   .withShell("cleanerOption", "--cachepolicy cleaner");
+          // An empty cache needs the cleaner too: lvconvert detaches it without a flush, and would
+          // drop a write that arrives meanwhile (tools/lvconvert.c, _lvconvert_detach_writecache).
           case DM_WRITECACHE ->
               script
                   .withShell(
@@ -106,6 +109,7 @@ public record CacheCommands(LayerName group, LayerName volume) {
                   .withShell("hasAllColumns", "[ \"$#\" = 3 ]")
                   .withShell("dirtyBlocks", "$(($1 - $2))")
                   .withShell("dirtyMib", "$((left * $3 / 1048576))")
+                  .withShell("isUnfinished", "[ \"$left\" -gt 0 ] || [ -z \"$least\" ]")
                   .withShell("cleanerOption", "--cachesettings cleaner=1");
         };
     return Command.script(forKind.text().stripTrailing());

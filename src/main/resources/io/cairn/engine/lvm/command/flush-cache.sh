@@ -9,7 +9,7 @@ while
   set -- $said
   @hasAllColumns@ || { echo "the cache does not report its dirty blocks: $said" >&2; exit 1; }
   left=@dirtyBlocks@
-  [ "$left" -gt 0 ]
+  @isUnfinished@
 do
   if [ -z "$least" ]; then
     lvchange --yes @cleanerOption@ -- @volume@

@@ -101,6 +101,18 @@ class CacheScriptsTest {
             "lvconvert --yes --uncache -- VG1/v");
   }
 
+  @Test
+  void keepsNewWritesOutOfAnEmptyWritecache() throws Exception {
+    reports("  8192 8192 512", "  8192 6144 512", "  8192 8192 512");
+    assertThat(run(COMMANDS.detach(Cache.Kind.DM_WRITECACHE))).isZero();
+    assertThat(ran())
+        .containsExactly(
+            "lvchange --yes --cachesettings cleaner=1 -- VG1/v",
+            "progress 0 MiB are still to be written back",
+            "progress 1 MiB are still to be written back",
+            "lvconvert --yes --uncache -- VG1/v");
+  }
+
   /** LVM would detach it, and lose what it holds. */
   @Test
   void leavesACacheThatSaysNothing() throws Exception {
