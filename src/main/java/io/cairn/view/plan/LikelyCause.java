@@ -32,13 +32,13 @@ record LikelyCause(String text, String remedy) {
               "another package manager is running on the node",
               "wait until it has finished"),
           known(
-              "Unable to locate package",
-              "the node's package lists are outdated or lack a component",
-              "apt-get update, and look at /etc/apt/sources.list"),
-          known(
               "Temporary failure resolving",
               "the node cannot resolve host names, or has no internet access",
               "resolvectl status, ip route"),
+          known(
+              "Unable to locate package",
+              "the node's package lists are outdated or lack a component",
+              "apt-get update, and look at /etc/apt/sources.list"),
           known(
               "Module drbd not found",
               "the running kernel has no drbd module, for example after a kernel upgrade without a reboot, or with a cloud kernel",

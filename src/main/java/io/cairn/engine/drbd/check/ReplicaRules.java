@@ -62,7 +62,14 @@ public record ReplicaRules(ResourceView view, Context context) {
             "Look for disk errors. Replace the disk with a blank one, change its path in the file if necessary, and apply."
                 + " If the disk is sound, attach it again:\n  journalctl --dmesg | grep -i error\n  "
                 + attach()
-                + demotion(minor));
+                + demotion(minor)
+                + metadataDevice());
+  }
+
+  private String metadataDevice() {
+    return view.declared().metadata().isPresent()
+        ? "\nThe failed disk may be the metadata device. If so, replace that one, and blank the backing device."
+        : "";
   }
 
   private Finding lastDisk(ResourceView.OnNode on, ProcDrbd.Minor minor) {
