@@ -46,6 +46,18 @@ class BootLabTest {
           "alerts.yaml",
           "web.yaml");
 
+  /** The scenario blackout cuts the power of these. */
+  private static final List<String> IN_BLACKOUT =
+      List.of(
+          "erp on debian/13",
+          "erp-partitions on debian/13",
+          "exports on debian/13",
+          "files on debian/13",
+          "machine on debian/13",
+          "single on debian/13",
+          "sites on debian/12",
+          "storage on debian/13");
+
   /** An example on a system, as in {@code erp on debian/12}. */
   record Boot(Path example, String system) {
     String cluster() {
@@ -60,7 +72,7 @@ class BootLabTest {
 
   /**
    * All; one of them with {@code -Dcairn.turn=NUMBER}, some with {@code -Dcairn.boot=WORDS}, as in
-   * {@code "storage on debian/13"}.
+   * {@code "storage on debian/12"}.
    */
   static List<Boot> boots() throws IOException {
     List<Boot> boots = new ArrayList<>();
@@ -70,6 +82,7 @@ class BootLabTest {
         boots.add(new Boot(example, "debian/13"));
       }
     }
+    boots.removeIf(boot -> IN_BLACKOUT.contains(boot.toString()));
     String turn = System.getProperty("cairn.turn", "");
     if (!turn.isEmpty()) {
       return List.of(boots.get(Integer.parseInt(turn) % boots.size()));

@@ -114,9 +114,9 @@ class OutagesLabTest {
 
   private void oneComesBack() {
     sql("db1", "insert into t values (1)");
+    failBmc("db2");
     power("off", "db2");
     power("off", "db1");
-    failBmc("db2");
     power("on", "db1");
     program.cairnUntil(said -> said.text().contains("cairn failover r0 db1\n"), "status", "--lab");
     program.cairn("failover", "r0", "db1", "--lab", "--yes").exits(0);
