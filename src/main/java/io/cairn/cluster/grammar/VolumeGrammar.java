@@ -43,7 +43,9 @@ final class VolumeGrammar {
               "type",
               Shape.Choice.of("dm-cache", "dm-writecache"),
               "dm-cache",
-              "dm-cache caches frequently read and written blocks, dm-writecache only writes.",
+              "dm-cache caches frequently read and written blocks, dm-writecache only writes."
+                  + " dm-writecache takes about a sixth of the cache's size in RAM, and needs"
+                  + " devices with sectors of 512 bytes.",
               "dm-cache"));
 
   private static final Form AUTO_EXTEND =
