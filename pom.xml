@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.cairn</groupId>
   <artifactId>cairn</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>jar</packaging>
   <name>Cairn</name>
   <description>Highly available storage and workloads on plain Linux servers, from one file</description>
