@@ -88,7 +88,7 @@ record TestedPage(Path root, Results results, Checkout checkout) {
 
   /** Links to the sections "Not tested", under the titles of their pages. */
   private String untestedSections() throws IOException {
-    Path manual = root.resolve(FILE).getParent();
+    Path manual = root.resolve("docs");
     StringBuilder text = new StringBuilder();
     try (Stream<Path> files = Files.walk(manual)) {
       for (Path page : files.filter(file -> file.toString().endsWith(".md")).sorted().toList()) {
