@@ -17,6 +17,7 @@ import io.cairn.operate.InPlaceRestore;
 import io.cairn.plan.Plan;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * {@code cairn backup restore}: into a new directory, or in place.
@@ -52,14 +53,13 @@ public record RestoreBackup(Invocation invocation, String id) {
     try (Session session = invocation.changing("cairn backup restore " + name)) {
       PartialRestore.refuse(session.layer(name), session.cluster());
       BackupRepository repository = BackupRepository.of(session);
-      Context context = session.survey();
       if (id.equals("latest")) {
         showLatestOfDisks(session.layer(name), repository);
       } else {
         warnOfFurtherDisks(session.layer(name), session);
       }
       return run(
-          InPlaceRestore.of(session.layer(name), id, context, repository::backups),
+          context -> InPlaceRestore.of(session.layer(name), id, context, repository::backups),
           new Approval.Named(name, invocation.yes(), destroy),
           session);
     }
@@ -71,12 +71,9 @@ public record RestoreBackup(Invocation invocation, String id) {
       throw new UserException("--from takes the name of a layer in 'cairn backup list'.");
     }
     try (Session session = invocation.changing("cairn backup restore " + name)) {
+      Layer vm = BackupRepository.of(session).layer(name);
       return run(
-          InPlaceRestore.asCopy(
-              BackupRepository.of(session).layer(name),
-              new LayerName(origin),
-              id,
-              session.survey()),
+          context -> InPlaceRestore.asCopy(vm, new LayerName(origin), id, context),
           new Approval.Named(name, invocation.yes(), destroy),
           session);
     }
@@ -91,8 +88,9 @@ public record RestoreBackup(Invocation invocation, String id) {
               + id);
     }
     try (Session session = invocation.changing("cairn backup restore --all")) {
+      List<Layer> layers = BackupRepository.of(session).layers();
       return run(
-          InPlaceRestore.ofAll(BackupRepository.of(session).layers(), session.survey()),
+          context -> InPlaceRestore.ofAll(layers, context),
           new Approval.Named(session.cluster().name().text(), invocation.yes(), destroy),
           session);
     }
@@ -143,15 +141,21 @@ public record RestoreBackup(Invocation invocation, String id) {
   }
 
   private static Result run(
-      InPlaceRestore.Feasibility feasibility, Approval approval, Session session) {
-    return switch (feasibility) {
+      Function<Context, InPlaceRestore.Feasibility> planning, Approval approval, Session session) {
+    return switch (planning.apply(session.survey())) {
       case InPlaceRestore.Feasibility.Refused(var why) ->
           throw new UserException(why + " Nothing was changed.");
       case InPlaceRestore.Feasibility.Possible possible -> {
         session.require(approval, possible.whole());
-        yield session.run(possible.fetch())
-            ? session.run(possible.change(), "Done.")
-            : Result.FAILED;
+        if (!session.run(possible.fetch())) {
+          yield Result.FAILED;
+        }
+        // the download can take hours, in which a client connects or a layer fails over
+        Optional<String> obstacle = possible.obstacle(planning.apply(session.survey()));
+        if (obstacle.isPresent()) {
+          throw new UserException(obstacle.get() + " The current data was not replaced.");
+        }
+        yield session.run(possible.change(), "Done.");
       }
     };
   }

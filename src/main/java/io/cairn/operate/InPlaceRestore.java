@@ -58,6 +58,22 @@ public final class InPlaceRestore {
       public Plan whole() {
         return fetch.then(change);
       }
+
+      /** The reason why the swap must not run any more, given a plan from after the download. */
+      public Optional<String> obstacle(Feasibility later) {
+        return switch (later) {
+          case Refused(var why) -> Optional.of(why);
+          case Possible possible ->
+              ids(possible.change).equals(ids(change))
+                  ? Optional.empty()
+                  : Optional.of(
+                      "A layer has moved, started or stopped during the download. Run the command again.");
+        };
+      }
+
+      private static List<String> ids(Plan plan) {
+        return plan.steps().stream().map(Step::id).toList();
+      }
     }
 
     /** A refused request. */

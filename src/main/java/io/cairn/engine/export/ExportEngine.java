@@ -80,7 +80,7 @@ public final class ExportEngine implements Activatable, Workload, Monitored {
         .map(
             client ->
                 ("%s is connected to the NFS server of %s, and its writes to open files would be"
-                        + " lost. Unmount the exports on all clients, or restore with --to.")
+                        + " lost. Unmount the exports on all clients first.")
                     .formatted(client, layer.name()));
   }
 

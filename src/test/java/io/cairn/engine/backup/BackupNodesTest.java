@@ -181,6 +181,21 @@ class BackupNodesTest {
     assertThat(Stack.ids(feasibility.change().steps())).containsExactly(steps.split(" "));
   }
 
+  @Test
+  void theSwapIsRefusedIfTheClusterHasChangedDuringTheDownload() {
+    var approved = (InPlaceRestore.Feasibility.Possible) restore(stack(ONE));
+
+    assertThat(approved.obstacle(restore(stack(ONE)))).isEmpty();
+    assertThat(approved.obstacle(restore(stack(ONE.replace("n1", "n2")))).orElseThrow())
+        .contains("has moved");
+    assertThat(approved.obstacle(new InPlaceRestore.Feasibility.Refused("A client is connected.")))
+        .hasValue("A client is connected.");
+  }
+
+  private static InPlaceRestore.Feasibility restore(Stack stack) {
+    return InPlaceRestore.of(stack.layer("raw"), "latest", stack.context(), List::of);
+  }
+
   @ParameterizedTest
   @CsvSource({"secret, true", "vg, false"})
   void onlyTheCopyOfAVmOverLuksIsEncrypted(String group, boolean isEncrypted) {
