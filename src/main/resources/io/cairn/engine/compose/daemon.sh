@@ -45,25 +45,40 @@ END
   fi
 }
 
+# dockerd would give a containerd of its own only 15 s to start, which is too little on a busy node (moby, issue 42747).
+# This one has the same root and plugins, and is likewise restarted (moby 26, libcontainerd/supervisor/remote_daemon.go).
+run_containerd() {
+  printf '%s\n' 'version = 2' 'disabled_plugins = ["io.containerd.grpc.v1.cri"]' > "$run/containerd.toml"
+  until
+    containerd --config "$run/containerd.toml" --root "$root/docker/containerd/daemon" --log-level warn
+    [ ! -e "$run/docker.pid" ]
+  do sleep 1; done
+}
+
 # The containers are in the unit's control group, so systemd ends them even if dockerd has died.
 start_daemon() {
-  local group
+  local group runtime socket=/run/containerd/containerd.sock
   group=$(sed -n 's/^0:://p' /proc/self/cgroup)
   # dockerd would load the module, which then sends the frames of the node's bridges through its firewall
   if [ ! -e /proc/sys/net/bridge ]; then
     modprobe br_netfilter
     echo 0 | on_node tee /proc/sys/net/bridge/bridge-nf-call-{arp,ip,ip6}tables > /dev/null
   fi
-  # dockerd starts a containerd of its own only if it finds no other (moby 26, cmd/dockerd/daemon_unix.go, initContainerd)
+  # hides the node's own containerd
   mount --mkdir -t tmpfs -o mode=0700 cairn /run/containerd
   mount --mkdir --bind "$run" /run/docker
   { cat /etc/docker/daemon.json 2> /dev/null || :; } | jq --slurp \
     'add // {} | with_entries(select(.key | IN("registry-mirrors", "insecure-registries", "proxies", "default-address-pools", "bip")))' > "$run/daemon.json"
-  # --restart=false: only Compose starts containers, in their order and version (moby 26, daemon/daemon.go, restore)
-  dockerd --config-file "$run/daemon.json" --data-root "$root/docker" --host unix:///run/docker/docker.sock --pidfile "$run/docker.pid" \
-    --storage-driver overlay2 --exec-opt native.cgroupdriver=cgroupfs --cgroup-parent "${group%/*}/containers" \
-    --restart=false --userland-proxy=false --log-level warn --log-driver journald --log-opt 'tag={{.Name}}' \
-    ${address:+--host-gateway-ip "$address"} "${resolver[@]}" &
+  run_containerd &
+  runtime=$!
+  {
+    until [ -S $socket ]; do kill -0 $runtime 2> /dev/null; sleep 0.2; done
+    # --restart=false: only Compose starts containers, in their order and version (moby 26, daemon/daemon.go, restore)
+    exec dockerd --config-file "$run/daemon.json" --data-root "$root/docker" --host unix:///run/docker/docker.sock --pidfile "$run/docker.pid" \
+      --containerd $socket --storage-driver overlay2 --exec-opt native.cgroupdriver=cgroupfs --cgroup-parent "${group%/*}/containers" \
+      --restart=false --userland-proxy=false --log-level warn --log-driver journald --log-opt 'tag={{.Name}}' \
+      ${address:+--host-gateway-ip "$address"} "${resolver[@]}"
+  } &
   daemon=$!
 }
 
