@@ -153,7 +153,10 @@ public record RestoreBackup(Invocation invocation, String id) {
         // the download can take hours, in which a client connects or a layer fails over
         Optional<String> obstacle = possible.obstacle(planning.apply(session.survey()));
         if (obstacle.isPresent()) {
-          throw new UserException(obstacle.get() + " The current data was not replaced.");
+          throw new UserException(
+              obstacle.get()
+                  + " The backup was not put in place. Downloaded files stay in .cairn/restore on"
+                  + " their file system until the next restore, and you can delete them.");
         }
         yield session.run(possible.change(), "Done.");
       }
