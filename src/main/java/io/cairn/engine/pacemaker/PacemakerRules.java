@@ -388,13 +388,14 @@ record PacemakerRules(Context context, Members members) {
             .filter(seen::sees)
             .map(NodeName::text)
             .collect(Collectors.joining(", ", "sees ", ""));
+    boolean seesAll = members.nodes().stream().allMatch(seen::sees);
     String detail =
         trouble
             .map(
                 finding ->
-                    "%s (%s)"
-                        .formatted(
-                            finding.is(Code.HA_STANDBY) ? "in standby" : sees, finding.code()))
+                    finding.is(Code.HA_STANDBY)
+                        ? "in standby (%s)".formatted(finding.code())
+                        : "%s (%s)".formatted(seesAll ? finding.title() : sees, finding.code()))
             .orElse(sees);
     return new NodeState(
         node,
