@@ -114,7 +114,7 @@ class OutagesLabTest {
 
   private void oneComesBack() {
     sql("db1", "insert into t values (1)");
-    failBmc("db2");
+    bmc("fail", "db2");
     power("off", "db2");
     power("off", "db1");
     power("on", "db1");
@@ -125,8 +125,8 @@ class OutagesLabTest {
 
   /** db2 and the witness are a quorum, and db2 has never heard of its ban. */
   private void theStaleOneComesBack() {
-    failBmc("db1");
-    failBmc("db2");
+    bmc("fail", "db1");
+    bmc("fail", "db2");
     power("off", "db2");
     sql("db1", "insert into t values (1)");
     power("off", "db1");
@@ -137,6 +137,9 @@ class OutagesLabTest {
         "--lab");
     program.on("db2", "crm_resource --wait && drbdadm role r0 | grep ^Secondary/").exits(0);
     power("on", "db1");
+    // a BMC that does not answer degrades the cluster
+    bmc("heal", "db1");
+    bmc("heal", "db2");
     CommandResult healthy =
         program.cairnUntil(said -> said.text().startsWith("ha: healthy"), "status", "--lab");
     String active =
@@ -144,9 +147,9 @@ class OutagesLabTest {
     assertThat(sql(active, "select count(*) from t")).as(healthy.text()).isEqualTo("1");
   }
 
-  private void failBmc(String node) {
+  private void bmc(String state, String node) {
     if (HAS_BMCS) {
-      program.cairn("lab", "bmc", "fail", node).exits(0);
+      program.cairn("lab", "bmc", state, node).exits(0);
     }
   }
 
