@@ -65,9 +65,9 @@ class OutagesLabTest {
   static List<Named<Consumer<OutagesLabTest>>> outages() {
     List<Named<Consumer<OutagesLabTest>>> all = new ArrayList<>();
     for (String drill :
-        "power address freeze nic broken standby board isolate reboot corosync full witness disk"
+        "power address freeze nic broken standby bmc isolate reboot corosync full witness disk"
             .split(" ")) {
-      if (HAS_BMCS || !drill.equals("board")) {
+      if (HAS_BMCS || !drill.equals("bmc")) {
         all.add(Named.of(drill, test -> test.drill(drill)));
       }
     }
