@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * The part of chrony's configuration that makes a cluster agree on one time, even without a time
@@ -89,17 +88,45 @@ final class ChronyConfig {
 
   /** The node's address in a network of all nodes, if some nodes lack its replication network. */
   private static Optional<IpAddress> outsideOfPrivateNetwork(Node node, Cluster cluster) {
-    Predicate<Network> isCommon = network -> network.isOnAll(cluster.nodes().keySet());
-    Collection<Network> networks = cluster.networks().values();
-    boolean isPrivate =
-        networks.stream()
-            .filter(network -> node.address().filter(network.subnet()::contains).isPresent())
-            .anyMatch(isCommon.negate());
-    return isPrivate
-        ? networks.stream()
-            .filter(isCommon)
-            .flatMap(network -> network.addressOf(node).stream())
-            .findFirst()
-        : Optional.empty();
+    return cluster.networks().values().stream()
+        .filter(network -> replicatesIn(network, node))
+        .flatMap(network -> Substitute.of(network, cluster).network().stream())
+        .flatMap(network -> network.addressOf(node).stream())
+        .findFirst();
+  }
+
+  private static boolean replicatesIn(Network network, Node node) {
+    return node.address().filter(network.subnet()::contains).isPresent();
+  }
+
+  /** The network that is used in place of a replication network; empty if that one is used. */
+  private record Substitute(Optional<Network> network) {
+    static Substitute of(Network replication, Cluster cluster) {
+      return cluster
+          .derived()
+          .of(
+              Substitute.class,
+              replication.name().toString(),
+              () -> new Substitute(find(replication, cluster)));
+    }
+
+    private static Optional<Network> find(Network replication, Cluster cluster) {
+      Collection<Node> nodes = cluster.nodes().values();
+      if (nodes.stream().noneMatch(node -> lacks(node, replication))) {
+        return Optional.empty();
+      }
+      // all members or none: a request is answered only if it comes from the allowed address
+      List<Node> members = nodes.stream().filter(node -> replicatesIn(replication, node)).toList();
+      return cluster.networks().values().stream()
+          .filter(other -> !other.equals(replication) && other.isOnAll(cluster.nodes().keySet()))
+          .filter(other -> members.stream().allMatch(node -> other.addressOf(node).isPresent()))
+          .findFirst();
+    }
+
+    /** A node with an {@code address} of its own may be routed there, but a witness has none. */
+    private static boolean lacks(Node node, Network network) {
+      boolean isOutside = node.ssh().address().isPresent() && network.addressOf(node).isEmpty();
+      return !network.isOn(node.name()) || (node.address().isEmpty() && isOutside);
+    }
   }
 }
