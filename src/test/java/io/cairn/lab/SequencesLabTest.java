@@ -11,6 +11,8 @@ import io.cairn.provider.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -287,18 +289,22 @@ class SequencesLabTest {
     on("db2", "corosync-cmapctl -s totem.token u32 12000");
     Lab vms = Lab.ofUser(new ClusterName("twice"), _ -> {});
     vms.pause(new NodeName("db2"));
+    Instant paused = Instant.now();
     await("db1", "grep ds:UpToDate/Outdated /proc/drbd");
     Acknowledged.await(program, 5);
     lab("power off db1");
     await("client", "! corosync-qnetd-tool -l | grep 'Node ID'");
     lab("link heal db2 client");
     vms.resume(new NodeName("db2"));
+    // its clock has stood still, and chrony would slew it for minutes
+    long lost = Duration.between(paused, Instant.now()).toSeconds();
+    on("db2", "date --set='+" + lost + " seconds'");
     await("db2", "crm_mon --one-shot | grep 'OFFLINE: . db1'");
     on("db2", "crm_resource --wait && corosync-quorumtool -s && grep ro:Secondary/ /proc/drbd");
     assertThat(bootId("db2")).isEqualTo(boot);
     assertThat(program.cairn("status", "--lab").text())
         .contains("the replica on db2 is not known to be current");
-    on("db2", "corosync-cmapctl -s totem.token u32 3000; chronyc makestep");
+    on("db2", "corosync-cmapctl -s totem.token u32 3000");
 
     lab("power on db1");
     recoversWithAllWrites();
@@ -324,6 +330,32 @@ class SequencesLabTest {
     await("db1", "systemctl is-active log.service");
     Acknowledged.areKeptOn(program, "db1");
     lab("power on db2");
+  }
+
+  /** The witness runs all the time, so its daemon must get the block without a restart. */
+  @Test
+  void aNodeThatWasOverruledGetsNoVote() {
+    begin(automatic);
+    lab("power off db2");
+    Acknowledged.await(program, 5);
+    lab("power off db1");
+    lab("power on db2");
+    await("db2", "crm_mon --one-shot | grep 'OFFLINE.*db1'");
+    assertThat(program.cairn("failover", "r0", "db2", "--yes", "--lab").exits(0).text())
+        .contains("Refuse db1 the witness's vote")
+        .doesNotContain("does not block");
+    Acknowledged.await(program, 5);
+
+    lab("power off db2");
+    lab("power on db1");
+    await(
+        "db1",
+        "journalctl --boot --unit=corosync-qdevice | grep -c 'Connect timeout' | grep -vx '[01]'");
+    on("db1", "crm_mon --one-shot | grep 'WITHOUT quorum' && grep ro:Secondary/ /proc/drbd");
+
+    lab("power on db2");
+    await("db2", "systemctl is-active log.service");
+    Acknowledged.await(program, 5);
   }
 
   /**

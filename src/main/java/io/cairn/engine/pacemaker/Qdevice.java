@@ -44,7 +44,7 @@ record Qdevice(Context context, Members members, NodeName witness) {
           ExecStartPre=-/usr/bin/timeout 15 /bin/sh -c 'until corosync-quorumtool -s | grep -q "^Nodes: *2"; do sleep 1; done'
           """);
 
-  private static final String SERVER = "corosync-qnetd.service";
+  static final String SERVER = "corosync-qnetd.service";
   static final String SERVER_DROP_INS = Units.path(SERVER) + ".d";
   private static final String SERVER_DB = "/etc/corosync/qnetd/nssdb";
   private static final String CA = SERVER_DB + "/qnetd-cacert.crt";

@@ -27,6 +27,15 @@ import java.util.stream.Stream;
  * whose CIB bans it.
  */
 public record WitnessBlock(Context context) {
+  /**
+   * A reload of systemd 257 (Debian 13) leaves the address filter of a running unit as it is;
+   * compare systemd's pull request 38190. A changed property makes systemd install the filter again
+   * (bus_cgroup_set_property), and this one only counts packets. A restart would cost the nodes of
+   * all clusters the witness's vote for a moment.
+   */
+  private static final Command APPLY_FILTER =
+      Command.exec("systemctl", "set-property", "--runtime", Qdevice.SERVER, "IPAccounting=yes");
+
   private Optional<NodeName> witness() {
     return Members.of(context.cluster()).flatMap(Members::witness);
   }
@@ -81,6 +90,7 @@ public record WitnessBlock(Context context) {
                         "peerHosts", hosts(nodes().stream().filter(peer -> !peer.equals(node))))
                     .with("cluster", context.cluster().name())
                     .with("dropIn", dropIn(node))
+                    .withShell("applyFilter", APPLY_FILTER.toShell())
                     .with("header", ManagedFile.HEADER + "[Service]")
                     .text()))
         .provides(Qdevice.serves(witness))
@@ -131,7 +141,8 @@ public record WitnessBlock(Context context) {
         .runs(
             Command.exec("rm", "--force", "--", dropIn(node)),
             Command.exec("sync", Qdevice.SERVER_DROP_INS),
-            UnitCommands.RELOAD)
+            UnitCommands.RELOAD,
+            APPLY_FILTER)
         .provides(Qdevice.serves(witness))
         .build();
   }

@@ -21,4 +21,14 @@ mkdir -p "${file%/*}"
 sync "$file.new"
 mv -f "$file.new" "$file"
 sync "${file%/*}" /etc/systemd/system
-systemctl daemon-reload
+## a process in the daemon's control group must be unable to send to the node; a daemon that starts later gets the filter then
+in_force() {
+  systemctl daemon-reload && @applyFilter@ &&
+    group=$(systemctl show --property=ControlGroup --value corosync-qnetd.service) || return 1
+  for address in ${group:+$blocked}; do
+    # shellcheck disable=SC2016 # bash expands the script
+    bash -c 'echo $$ > "/sys/fs/cgroup$0/cgroup.procs" && ! echo 2> /dev/null > "/dev/udp/$1/9"' "$group" "$address" || return 1
+  done
+}
+## the file counts as the block, so it must not stay
+in_force || { rm -f "$file"; systemctl daemon-reload; refuse 'systemd does not apply the filter to the running corosync-qnetd'; }

@@ -81,12 +81,18 @@ class WitnessBlockTest {
   @CsvSource(
       delimiter = ';',
       value = {
-        "::ffff:10.1.0.6; 0; IPAddressDeny=10.0.254.1 IPAddressDeny=10.1.0.5",
-        "192.0.2.1; 0; a node connects from 192.0.2.1, which is not its own address in the cluster file exit 1",
-        "10.1.0.6; 1; systemd cannot filter addresses on this host exit 1"
+        "::ffff:10.1.0.6; 0; 0; IPAddressDeny=10.0.254.1 IPAddressDeny=10.1.0.5",
+        "192.0.2.1; 0; 0; a node connects from 192.0.2.1, which is not its own address in the cluster file exit 1",
+        "10.1.0.6; 1; 0; systemd cannot filter addresses on this host exit 1",
+        "10.1.0.6; 0; 1; systemd does not apply the filter to the running corosync-qnetd exit 1"
       })
   void aBlockThatWouldNotWorkIsNotWritten(
-      String client, int filterTest, String result, @TempDir Path folder, @TempDir Path root)
+      String client,
+      int filterTest,
+      int daemonTest,
+      String result,
+      @TempDir Path folder,
+      @TempDir Path root)
       throws IOException {
     Step step = seen(folder, text -> text).block(List.of(DB1)).getFirst();
     assertThat(
@@ -98,13 +104,18 @@ class WitnessBlockTest {
         echo 'echo "$2 STREAM"' > getent
         printf '%%s\\n' "printf '    Client address:\\t\\t%s:4711\\n'" > corosync-qnetd-tool
         echo 'exit %d' > systemd-run
-        : > systemctl
+        echo 'exit %d' > bash
+        echo '[ "${2:-}" != --property=ControlGroup ] || echo /qnetd' > systemctl
         chmod +x ./*
+        trap 'grep -s ^IP %s || :' EXIT
         %s
-        grep ^IP %s
         """
                         .formatted(
-                            client, filterTest, step.commands().getFirst().toShell(), DROP_IN)))
+                            client,
+                            filterTest,
+                            daemonTest,
+                            DROP_IN,
+                            step.commands().getFirst().toShell())))
         .isEqualToNormalizingWhitespace(result);
   }
 }
