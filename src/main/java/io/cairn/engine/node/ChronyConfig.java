@@ -89,14 +89,10 @@ final class ChronyConfig {
   /** The node's address in a network of all nodes, if some nodes lack its replication network. */
   private static Optional<IpAddress> outsideOfPrivateNetwork(Node node, Cluster cluster) {
     return cluster.networks().values().stream()
-        .filter(network -> replicatesIn(network, node))
+        .filter(network -> node.address().filter(network.subnet()::contains).isPresent())
         .flatMap(network -> Substitute.of(network, cluster).network().stream())
         .flatMap(network -> network.addressOf(node).stream())
         .findFirst();
-  }
-
-  private static boolean replicatesIn(Network network, Node node) {
-    return node.address().filter(network.subnet()::contains).isPresent();
   }
 
   /** The network that is used in place of a replication network; empty if that one is used. */
@@ -116,7 +112,10 @@ final class ChronyConfig {
         return Optional.empty();
       }
       // all members or none: a request is answered only if it comes from the allowed address
-      List<Node> members = nodes.stream().filter(node -> replicatesIn(replication, node)).toList();
+      List<Node> members =
+          nodes.stream()
+              .filter(node -> node.address().isPresent() && replication.isOn(node.name()))
+              .toList();
       return cluster.networks().values().stream()
           .filter(other -> !other.equals(replication) && other.isOnAll(cluster.nodes().keySet()))
           .filter(other -> members.stream().allMatch(node -> other.addressOf(node).isPresent()))

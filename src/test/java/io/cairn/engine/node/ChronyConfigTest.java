@@ -45,6 +45,20 @@ class ChronyConfigTest {
   }
 
   @Test
+  void keepsTheReplicationNetworkForAReplicaOutsideTheLan() {
+    String text =
+        FILE.replace(
+            "networks:\n",
+            """
+              c: { ssh: root@192.0.2.4, address: 10.3.0.4 }
+            networks:
+              far: { subnet: 10.3.0.0/24, interface: eth2 }
+            """);
+
+    assertThat(peers(text, "c")).containsExactly("10.2.0.1", "10.2.0.2", "10.1.0.3");
+  }
+
+  @Test
   void keepsTheReplicationNetworkIfAMemberHasNoOtherKnownAddress() {
     String text = FILE.replace("root@10.1.0.2", "root@b.example.org");
 
