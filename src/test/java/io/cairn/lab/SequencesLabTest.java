@@ -297,7 +297,7 @@ class SequencesLabTest {
     lab("link heal db2 client");
     vms.resume(new NodeName("db2"));
     // its clock has stood still, and chrony would slew it for minutes
-    long lost = Duration.between(paused, Instant.now()).toSeconds();
+    double lost = Duration.between(paused, Instant.now()).toMillis() / 1000.0;
     on("db2", "date --set='+" + lost + " seconds'");
     await("db2", "crm_mon --one-shot | grep 'OFFLINE: . db1'");
     on("db2", "crm_resource --wait && corosync-quorumtool -s && grep ro:Secondary/ /proc/drbd");
@@ -351,7 +351,8 @@ class SequencesLabTest {
     await(
         "db1",
         "journalctl --boot --unit=corosync-qdevice | grep -c 'Connect timeout' | grep -vx '[01]'");
-    on("db1", "crm_mon --one-shot | grep 'WITHOUT quorum' && grep ro:Secondary/ /proc/drbd");
+    await("db1", "crm_mon --one-shot | grep 'WITHOUT quorum'");
+    on("db1", "grep ro:Secondary/ /proc/drbd");
 
     lab("power on db2");
     await("db2", "systemctl is-active log.service");

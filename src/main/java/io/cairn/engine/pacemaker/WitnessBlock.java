@@ -28,10 +28,10 @@ import java.util.stream.Stream;
  */
 public record WitnessBlock(Context context) {
   /**
-   * A reload of systemd 257 (Debian 13) leaves the address filter of a running unit as it is;
-   * compare systemd's pull request 38190. A changed property makes systemd install the filter again
-   * (bus_cgroup_set_property), and this one only counts packets. A restart would cost the nodes of
-   * all clusters the witness's vote for a moment.
+   * A reload of systemd 257 (Debian 13) leaves the address filter of a running unit as it is (fixed
+   * in 258, commit e0d3213e09). Setting a property installs the filter again
+   * (bus_service_commit_properties), and this one only counts packets. A restart would cost the
+   * nodes of all clusters the witness's vote for a moment.
    */
   private static final Command APPLY_FILTER =
       Command.exec("systemctl", "set-property", "--runtime", Qdevice.SERVER, "IPAccounting=yes");

@@ -21,14 +21,13 @@ mkdir -p "${file%/*}"
 sync "$file.new"
 mv -f "$file.new" "$file"
 sync "${file%/*}" /etc/systemd/system
+apply_filter() { systemctl daemon-reload && @applyFilter@; }
 ## a process in the daemon's control group must be unable to send to the node; a daemon that starts later gets the filter then
-in_force() {
-  systemctl daemon-reload && @applyFilter@ &&
-    group=$(systemctl show --property=ControlGroup --value corosync-qnetd.service) || return 1
-  for address in ${group:+$blocked}; do
-    # shellcheck disable=SC2016 # bash expands the script
-    bash -c 'echo $$ > "/sys/fs/cgroup$0/cgroup.procs" && ! echo 2> /dev/null > "/dev/udp/$1/9"' "$group" "$address" || return 1
-  done
+is_in_force() {
+  systemctl --quiet is-active corosync-qnetd.service || return 0
+  group=$(findmnt --noheadings --first-only --types cgroup2 --output TARGET)$(systemctl show --property=ControlGroup --value corosync-qnetd.service)
+  # shellcheck disable=SC2016,SC2086 # bash expands the script; one word for each address
+  bash -ec 'echo $$ > "$0/cgroup.procs"; for address; do ! echo 2> /dev/null > "/dev/udp/$address/9" || exit 1; done' "$group" $blocked
 }
 ## the file counts as the block, so it must not stay
-in_force || { rm -f "$file"; systemctl daemon-reload; refuse 'systemd does not apply the filter to the running corosync-qnetd'; }
+{ apply_filter && is_in_force; } || { rm -f "$file"; apply_filter; refuse 'systemd does not apply the filter to the running corosync-qnetd'; }

@@ -105,7 +105,8 @@ class WitnessBlockTest {
         printf '%%s\\n' "printf '    Client address:\\t\\t%s:4711\\n'" > corosync-qnetd-tool
         echo 'exit %d' > systemd-run
         echo 'exit %d' > bash
-        echo '[ "${2:-}" != --property=ControlGroup ] || echo /qnetd' > systemctl
+        : > systemctl
+        : > findmnt
         chmod +x ./*
         trap 'grep -s ^IP %s || :' EXIT
         %s
