@@ -101,6 +101,19 @@ public record CloudBed(Path folder) {
     assertThat(file.toFile().setExecutable(true)).isTrue();
   }
 
+  /** Only the test of the login succeeds, and the host keys stay out of the user's known_hosts. */
+  void imitateSsh() throws IOException {
+    script(
+        "ssh",
+        """
+        case " $* " in
+          *' -G '*) echo 'userknownhostsfile %s' ;;
+          *' true ') ;;
+          *) exit 255 ;;
+        esac"""
+            .formatted(folder.resolve("known_hosts")));
+  }
+
   /** A command of Cairn's that reaches the cloud. */
   List<String> cairn(Program program, String... command) {
     List<String> argv =

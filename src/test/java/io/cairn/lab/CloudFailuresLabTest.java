@@ -50,7 +50,7 @@ class CloudFailuresLabTest {
   @BeforeEach
   void cloudUp() throws IOException {
     bed = CloudBed.up();
-    bed.script("ssh", "case \"$*\" in *' true') exit 0 ;; esac\nexit 255");
+    bed.imitateSsh();
     bed.shell("mv '%1$s/bin/openstack' '%1$s/bin/real'".formatted(bed.folder()));
   }
 

@@ -34,7 +34,7 @@ class CloudReferenceLabTest {
   @BeforeEach
   void cloudUp() throws IOException {
     bed = CloudBed.up();
-    bed.script("ssh", "case \"$*\" in *' true') exit 0 ;; esac\nexit 255");
+    bed.imitateSsh();
   }
 
   @AfterEach

@@ -64,6 +64,10 @@ class DeepRepairLabTest {
   private void aFullPoolGetsRoom() {
     String fill = "dd if=/dev/zero of=/srv/shop/fill bs=1M count=300 conv=fsync status=none";
     program.on("one", fill).exits(0);
+    // above its autoextend threshold, the pool takes no snapshot until dmeventd has extended it
+    String isBelow =
+        "[ $(lvs --noheadings --options data_percent DRBDVG2/vps | cut -d . -f 1) -lt 70 ]";
+    program.until(said -> said.exit() == 0, () -> program.on("one", isBelow));
     program.cairn("snapshot", "create", "shop", "full", "--lab").exits(0);
     program.on("one", fill.replace("conv=", "conv=notrunc,")).exits(0);
     program.cairnUntil(

@@ -68,6 +68,7 @@ class GrowthLabTest {
       assertThat(program.on("left", SUMS).exits(0).text()).isEqualTo(before);
       assertThat(sizes(program, "left")).isEqualTo(sizes(program, "right"));
     }
+    program.awaitHealthy("growth");
     program.cairn("verify", "r0", "--lab").exits(0);
     program.cairn("lab", "down").exits(0);
   }

@@ -187,7 +187,10 @@ public final class Program {
 
   /** Starts a command with both outputs into a file. */
   public Process start(List<String> argv, Path output) throws IOException {
-    return new ProcessBuilder(argv)
+    ProcessBuilder builder = new ProcessBuilder(argv);
+    // tests wait for the progress symbols, which Cairn prints only in a UTF-8 locale
+    builder.environment().put("LC_ALL", "C.UTF-8");
+    return builder
         .directory(directory.toFile())
         .redirectErrorStream(true)
         .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))

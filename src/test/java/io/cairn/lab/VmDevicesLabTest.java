@@ -62,6 +62,7 @@ class VmDevicesLabTest {
     program.cairn("lab", "up", "--no-apply").exits(0);
     List.of("host1", "host2").forEach(node -> program.on(node, install).exits(0));
     program.cairn("apply", "--yes", "--lab").exits(0);
+    BackupPlace.letIn(program, "host2");
     // OVMF takes minutes in an emulated node, and this guest is idle afterwards
     List.of("host1", "host2")
         .forEach(
