@@ -71,7 +71,8 @@ record AgentBed(Path root) {
 
   /** Its exit status; monitors are recurring ones. */
   int run(String script, String... arguments) throws IOException, InterruptedException {
-    ProcessBuilder shell = new ProcessBuilder("sh", "usr/local/lib/cairn/" + script);
+    // as under Pacemaker, the agent leads a process group, which its supervisor kills as a whole
+    ProcessBuilder shell = new ProcessBuilder("setsid", "sh", "usr/local/lib/cairn/" + script);
     shell.command().addAll(List.of(arguments));
     shell.environment().put("PATH", root + "/bin:/usr/bin:/bin");
     shell.environment().put("OCF_RESKEY_resource", "r0");

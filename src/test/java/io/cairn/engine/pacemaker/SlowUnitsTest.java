@@ -3,7 +3,6 @@ package io.cairn.engine.pacemaker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -142,14 +141,10 @@ class SlowUnitsTest {
     node.clock(1000);
     node.program(
         "sleep",
-        "[ -e supervisor ] || echo $PPID > supervisor; read -r up _ < proc/uptime; echo $((${up%.*} + 100)).00 > proc/next; mv proc/next proc/uptime\n"
+        "read -r up _ < proc/uptime; echo $((${up%.*} + 100)).00 > proc/next; mv proc/next proc/uptime\n"
             + eachRound);
 
     assertThat(node.run("stack.sh", "stop")).isEqualTo(137);
-
-    // the supervisor outlives the agent, and would write into the directory during its removal
-    ProcessHandle.of(Long.parseLong(Files.readString(node.root().resolve("supervisor")).strip()))
-        .ifPresent(supervisor -> supervisor.onExit().join());
     return node.calls();
   }
 }
