@@ -183,7 +183,7 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Drbd> 
       case FULL -> "nothing moves, and the service runs again once there is space";
       case WITNESS -> "nothing is interrupted";
       case SECOND ->
-          "%s does not take over with its stale replica: everything restarts on %s"
+          "%s does not take over with its stale replica: everything restarts once %s is back"
               .formatted(others, node);
     };
   }
@@ -229,7 +229,10 @@ public record Drill(Cluster cluster, Failure failure, NodeName node, List<Drbd> 
     return switch (failure) {
       case POWER, DISK -> isAutomatic() ? End.OTHER_NODE : End.SAME_NODE;
       case HANG, BMC, ISOLATE, REBOOT, COROSYNC, NIC -> End.OTHER_NODE;
-      case LINK, LAN, LINKS, SECOND, STANDBY, ADDRESS, BROKEN, FULL, WITNESS -> End.SAME_NODE;
+      case LINK, LAN, LINKS, STANDBY, ADDRESS, BROKEN, FULL, WITNESS -> End.SAME_NODE;
+      // The resync may end before Pacemaker has started on the returning node, and then either
+      // replica can be promoted. A stale one would lack the records written since the cut.
+      case SECOND -> End.ANY_NODE;
       case SERVICE, FREEZE -> End.ANY_NODE;
     };
   }

@@ -179,6 +179,15 @@ class DrillTest {
   }
 
   @Test
+  void afterTwoFailuresTheOtherNodeMayContinueOnlyWithEveryRecord() {
+    AcknowledgedWrites answers =
+        answers(answer("1", N1, 1), answer("alone", N1, 20), answer("3", N2, 150));
+    assertThat(drilled(Failure.SECOND, answers, "1", "alone", "3").wrong()).isEmpty();
+    assertThat(drilled(Failure.SECOND, answers, "1", "3").wrong())
+        .containsExactly("Records that data had acknowledged, and that are gone: 1.");
+  }
+
+  @Test
   void tellsThatTwoNodesWereAtWork() {
     AcknowledgedWrites answers =
         answers(answer("1", N1, 1), answer("2", N2, 2), answer("3", N1, 3));

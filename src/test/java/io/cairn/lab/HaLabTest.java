@@ -71,16 +71,19 @@ class HaLabTest {
       program.awaitHealthy("ha");
     }
     program.cairn("plan", "--lab").exits(0);
-    program.on("db2", "[ -e /srv/data/log ]").exits(0);
 
-    program.cairn("maintain", "db2", "--lab").exits(0);
+    // the drill 'second' may end on either node
+    String active = activeNode(program);
+    String standby = active.equals("db1") ? "db2" : "db1";
+    program.on(active, "[ -e /srv/data/log ]").exits(0);
+    program.cairn("maintain", active, "--lab").exits(0);
     Acknowledged.await(program, 5);
-    program.cairn("maintain", "db2", "--done", "--lab").exits(0);
+    program.cairn("maintain", active, "--done", "--lab").exits(0);
     Acknowledged.await(program, 5);
     program.awaitHealthy("ha");
-    program.on("db1", "crm_resource --locate --resource cairn-r0 | grep 'on: db1'").exits(0);
+    assertThat(activeNode(program)).isEqualTo(standby);
 
-    Acknowledged.areKeptOn(program, "db1");
+    Acknowledged.areKeptOn(program, standby);
     program.cairn("lab", "down").exits(0);
   }
 
@@ -119,6 +122,11 @@ class HaLabTest {
             "db2 replica-recovered",
             "db2 rejoined");
     program.cairn("lab", "down").exits(0);
+  }
+
+  private static String activeNode(Program program) {
+    String locate = "crm_resource --locate --resource cairn-r0 | sed -n 's/.*running on: //p'";
+    return program.on("db1", locate).exits(0).text().strip();
   }
 
   /** The node and the event of each message that the receiver has got. */
