@@ -187,6 +187,12 @@ final class ModelWorld implements Cloneable {
                             || (hasRing && node.verdict == ModelNode.Verdict.UPTODATE)));
   }
 
+  /** Whether a healthy cluster has a second holder mark, which 'cairn plan' reports as a change. */
+  boolean hasMarkedStandby() {
+    return isHealthy()
+        && nodes.stream().anyMatch(node -> !node.runsStack && node.files.has(NodeFiles.MARK));
+  }
+
   /** Clients get an answer, unless the layer is broken on both nodes. */
   boolean servesClients() {
     return nodes.stream()

@@ -23,8 +23,8 @@ final class NodeTools implements ScriptRuns.Environment {
     STACK_START("stack", "start", "current|behind|holder|witness|retry|start-failed|survey"),
     STACK_MONITOR("stack", "monitor", "holder|retr|start"),
     STACK_STOP("stack", "stop", "holder|retry"),
-    AGENT_START("node", "start", "pacemaker/(?!re|start)"),
-    AGENT_MONITOR("node", "monitor", "pacemaker/(?!re|start)"),
+    AGENT_START("node", "start", "pacemaker/(?!re|start)|holder|drbd"),
+    AGENT_MONITOR("node", "monitor", "pacemaker/(?!re|start)|holder|drbd"),
     AGENT_STOP("node", "stop", "pacemaker/(?!re|start)"),
     LIFT_BANS("node", "lift-bans", "behind");
 

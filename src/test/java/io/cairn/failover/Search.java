@@ -133,6 +133,9 @@ final class Search {
           recovery.addGoal(open.visit.number);
         }
         boolean reacts = expand(open, reactions);
+        if (!reacts && isUnattended() && open.world.hasMarkedStandby()) {
+          found = Optional.of(counterexample("a standby keeps the holder mark", open.visit));
+        }
         if (!reacts || scope.pace == Pace.AT_ANY_MOMENT) {
           expand(open, repairs);
           if (isUnattended() && depth == 0) {

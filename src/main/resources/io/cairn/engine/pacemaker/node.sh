@@ -46,6 +46,16 @@ outdate_if_banned() {
   esac
 }
 
+# A node that failed as primary keeps its holder mark if the peer is promoted only after the stack agent's probe. drbd.sh has
+# copied that mark. Any other stays: a start or a live migration writes one while the peer still counts as primary.
+drop_old_mark() {
+  mark=/var/lib/cairn/holder/$resource old_mark=/var/lib/cairn/drbd/$resource.old-mark
+  case $state in
+    *' ro:Secondary/Primary '*)
+      [ -e "$mark" ] && [ -e "$old_mark" ] && [ "$(cat "$old_mark")" = "$(cat "$mark")" ] && rm -f "$mark" "$old_mark" ;;
+  esac
+}
+
 # See has_kept_witness. In this order: the peer must answer after the witness has accepted the connection.
 confirm_witness() {
   [ -n "${witness_port:-}" ] && [ -n "$peer" ] && ! has_kept_witness && is_member "$peer" || return 0
@@ -191,6 +201,7 @@ report() {
     fi
     # a survivor that starts many resources can need minutes for a report; but expired proofs must all be withdrawn first
     ! is_monitored || renew_proofs
+    drop_old_mark
     lift_ban_if_in_sync
     rate_trouble
     publish "cairn-trouble-$resource" $trouble

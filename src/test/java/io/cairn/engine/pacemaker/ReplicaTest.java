@@ -3,6 +3,7 @@ package io.cairn.engine.pacemaker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -74,6 +75,27 @@ class ReplicaTest {
         .satisfiesExactly(
             call -> assertThat(call).endsWith("--name cairn-replica-r0 --update unusable"),
             call -> assertThat(call).startsWith("grep "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Secondary/Primary, since 1, false",
+    "Secondary/Primary, since 2, true",
+    "Secondary/Secondary, since 1, true",
+    "Secondary/Unknown, since 1, true",
+    "Primary/Secondary, since 1, true"
+  })
+  void theHolderMarkOfAnEarlierBootGoesOnceThePeerIsPrimary(
+      String roles, String mark, boolean stays) throws Exception {
+    node.write("var/lib/cairn/drbd/r0.old-mark", "since 1\n");
+    node.write("var/lib/cairn/holder/r0", mark + "\n");
+    node.drbd(IN_SYNC.replace("Secondary/Primary", "Secondary/Secondary"));
+    node.run("node.sh", "start");
+
+    node.drbd(IN_SYNC.replace("Secondary/Primary", roles));
+    node.run("node.sh", "monitor");
+
+    assertThat(Files.exists(node.root().resolve("var/lib/cairn/holder/r0"))).isEqualTo(stays);
   }
 
   @Test
