@@ -78,12 +78,14 @@ class HaLabTest {
     program.on(active, "[ -e /srv/data/log ]").exits(0);
     program.cairn("maintain", active, "--lab").exits(0);
     Acknowledged.await(program, 5);
+    assertThat(activeNode(program)).isEqualTo(standby);
     program.cairn("maintain", active, "--done", "--lab").exits(0);
     Acknowledged.await(program, 5);
     program.awaitHealthy("ha");
-    assertThat(activeNode(program)).isEqualTo(standby);
+    // r0 prefers db1: it has stayed there, or has moved back
+    assertThat(activeNode(program)).isEqualTo("db1");
 
-    Acknowledged.areKeptOn(program, standby);
+    Acknowledged.areKeptOn(program, "db1");
     program.cairn("lab", "down").exits(0);
   }
 
