@@ -16,6 +16,7 @@ import io.cairn.graph.name.NodeName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The planner that sets up Corosync and Pacemaker as the cluster file declares. */
 record PacemakerPlanner(Context context, Members members) {
@@ -105,10 +106,14 @@ record PacemakerPlanner(Context context, Members members) {
       put(file, facts, commands, why);
     }
     boolean changesUnits =
-        commands.contains(Command.put(Qdevice.DROP_IN))
-            || commands.contains(Command.put(Sbd.FALLBACK));
+        Stream.of(Qdevice.DROP_IN, Qdevice.PRIORITY, Sbd.FALLBACK)
+            .map(Command::put)
+            .anyMatch(commands::contains);
     if (changesUnits && PacemakerFacts.of(facts).decides()) {
       commands.add(UnitCommands.RELOAD);
+      if (commands.contains(Command.put(Qdevice.PRIORITY))) {
+        commands.add(Qdevice.RAISE_PRIORITY_NOW);
+      }
     }
     return commands.isEmpty()
         ? Optional.empty()

@@ -44,6 +44,29 @@ record Qdevice(Context context, Members members, NodeName witness) {
           ExecStartPre=-/usr/bin/timeout 15 /bin/sh -c 'until corosync-quorumtool -s | grep -q "^Nodes: *2"; do sleep 1; done'
           """);
 
+  private static final String RAISE_PRIORITY =
+      "pidof corosync-qdevice | xargs -r -n 1 chrt --rr --pid 99";
+
+  /**
+   * Corosync has the highest real-time priority, and spins if a client asks it anything while a new
+   * membership waits for the vote (libqb: lib/ipcs.c, qb_ipcs_dispatch_connection_request). On one
+   * CPU, all ordinary processes then share 5 % of the time (sched(7)), and the vote comes too late.
+   * CPUSchedulingPolicy= would fail the unit if the kernel refused it (systemd.exec(5), exit code
+   * 214).
+   */
+  static final ManagedFile PRIORITY =
+      ManagedFile.whole(
+          Units.path(UNIT) + ".d/cairn-priority.conf",
+          """
+          # Take turns with Corosync, which can occupy a whole CPU while it waits for the witness's vote.
+          [Service]
+          ExecStartPost=-/bin/sh -c '%s'
+          """
+              .formatted(RAISE_PRIORITY));
+
+  /** For a daemon that has started without {@link #PRIORITY}. */
+  static final Command RAISE_PRIORITY_NOW = Command.script(RAISE_PRIORITY + " || true");
+
   static final String SERVER = "corosync-qnetd.service";
   static final String SERVER_DROP_INS = Units.path(SERVER) + ".d";
   private static final String SERVER_DB = "/etc/corosync/qnetd/nssdb";

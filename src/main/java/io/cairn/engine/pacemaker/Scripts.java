@@ -59,7 +59,7 @@ final class Scripts {
     if (members.haveWatchdogs()) {
       all.add(Sbd.FALLBACK);
     }
-    members.witness().ifPresent(_ -> all.add(AptHooks.QDEVICE));
+    members.witness().ifPresent(_ -> all.addAll(List.of(AptHooks.QDEVICE, Qdevice.PRIORITY)));
     if (members.haveFinalVote()) {
       all.add(Qdevice.DROP_IN);
     }
