@@ -123,6 +123,11 @@ class HaLabTest {
             "db2 failover",
             "db2 replica-recovered",
             "db2 rejoined");
+
+    // Pacemaker's history has an earlier fencing now
+    program.on("client", ": > /var/log/alerts").exits(0);
+    program.cairn("lab", "power", "off", "db1").exits(0);
+    awaitAlert(program, "fenced");
     program.cairn("lab", "down").exits(0);
   }
 

@@ -47,8 +47,9 @@ own_fencings() {
     grep -v -F -e ' action="on"' -e ' delegate="a human"' | sed -n 's/.* target="\([^"]*\)".* completed="\([^"]*\)".*/\1 \2/p'
 }
 
+# The history begins with the newest event. Without --verbose it has only the oldest (pcmk_fence.c, pcmk__fence_history).
 report_fencings() {
-  fence_history=$(timeout 20 stonith_admin --history '*' --output-as=xml 2> /dev/null) || return 0
+  fence_history=$(timeout 20 stonith_admin --history '*' --verbose --output-as=xml 2> /dev/null) || return 0
   own_fencings | while read -r target completed; do
     # the first start of the watcher, or the target's last fencing
     load "fenced/$target"

@@ -25,6 +25,7 @@ alone() {
 }
 
 # LVM must not scan DRBD devices: reading one can block until this handler exits.
+# Each change would leave a file in /etc/lvm/archive for 30 days (lvm.conf(5), backup/retain_days).
 find_volume() {
   names=$(dmsetup splitname --noheadings --separator ' ' --options vg_name,lv_name "${disk#/dev/mapper/}" LVM) || return 1
   ## The installed file has this directive. Script would drop the line, so the word is a parameter in the second.
@@ -35,7 +36,7 @@ find_volume() {
   snapshot=$volume.@snapshotName@
   own=$(lvmconfig devices/filter 2> /dev/null) || own=
   own=${own#filter=} own=${own#'['} own=${own%']'}
-  hide="devices { filter = [ \"r|^/dev/drbd|\"${own:+, $own} ] }"
+  settings="devices { filter = [ \"r|^/dev/drbd|\"${own:+, $own} ] } backup { archive = 0 }"
 }
 
 # Prints the reason not to take a snapshot, or nothing. Sizes are in KiB.
@@ -66,7 +67,7 @@ take() {
   find_volume || { say warning "no snapshot before the resync: $disk is not a logical volume"; return 1; }
   alone || { say warning 'no snapshot before the resync: the previous snapshot is still being removed'; return 1; }
   columns=lv_name,segtype,lv_size,pool_lv,chunk_size,lv_metadata_size,data_percent,metadata_percent,lv_tags
-  all=$(lvs --config "$hide" --noheadings --separator '|' --units k --nosuffix --options "$columns" -- "$group" 2>&1 9>&-) || {
+  all=$(lvs --config "$settings" --noheadings --separator '|' --units k --nosuffix --options "$columns" -- "$group" 2>&1 9>&-) || {
     say warning "no snapshot before the resync: $all"
     return 1
   }
@@ -77,7 +78,7 @@ take() {
     # as large as the origin, so that the snapshot cannot become invalid
     *) set -- --extents 100%ORIGIN ;;
   esac
-  said=$(lvcreate --config "$hide" --yes --snapshot "$@" --name "$snapshot" --addtag "$tag" --addtag @snapshotTag@ \
+  said=$(lvcreate --config "$settings" --yes --snapshot "$@" --name "$snapshot" --addtag "$tag" --addtag @snapshotTag@ \
     --addtag @resyncTag@ --addtag "@takenTag@" -- "$group/$volume" 2>&1 9>&-) || {
     say warning "no snapshot before the resync: $said"
     return 1
@@ -102,7 +103,7 @@ before() {
       if mv "$at/running" "$at/done"; then
         say notice "$group/$snapshot has the last consistent state of this replica during the resync"
       else
-        lvremove --config "$hide" --yes -- "$group/$snapshot" 9>&-
+        lvremove --config "$settings" --yes -- "$group/$snapshot" 9>&-
       fi
     fi
     rm -rf "$at"
@@ -120,13 +121,13 @@ before() {
 # Removes only a snapshot that this script took, and only while this replica is UpToDate.
 remove() {
   find_volume && alone || return 0
-  tags=$(lvs --config "$hide" --noheadings --options lv_tags -- "$group/$snapshot" 9>&-) || return 0
+  tags=$(lvs --config "$settings" --noheadings --options lv_tags -- "$group/$snapshot" 9>&-) || return 0
   case ,$(printf '%s' "$tags" | tr -d ' '), in *,@resyncTag@,*) ;; *) return 0 ;; esac
   case $(state) in
     *' ds:UpToDate/'*) ;;
     *) say warning "$group/$snapshot is kept: this replica is not up to date"; return 0 ;;
   esac
-  if said=$(lvremove --config "$hide" --yes -- "$group/$snapshot" 2>&1 9>&-); then
+  if said=$(lvremove --config "$settings" --yes -- "$group/$snapshot" 2>&1 9>&-); then
     say notice "$group/$snapshot was removed: the resync has finished"
   else
     say warning "$group/$snapshot could not be removed: $said"

@@ -93,7 +93,8 @@ class ResyncScriptTest {
   private int limit = 20;
 
   private String asked() throws IOException {
-    return text("asked").replace("--config devices { filter = [ \"r|^/dev/drbd|\" ] } ", "");
+    return text("asked")
+        .replace("--config devices { filter = [ \"r|^/dev/drbd|\" ] } backup { archive = 0 } ", "");
   }
 
   private String said() throws IOException {
