@@ -104,10 +104,10 @@ public final class ProgressText {
             + "\n";
   }
 
-  /** The notice that the survey is waiting for a node to finish booting. */
+  /** The notice that the survey waits for units, which also start long after the boot. */
   public static String booting(NodeName node, List<String> units) {
     String more = units.size() > 1 ? " and " + (units.size() - 1) + " more" : "";
-    return "%s is still booting: waiting for %s%s, 3 min at most"
+    return "%s is still starting %s%s: waiting 3 min at most"
         .formatted(node, units.getFirst(), more);
   }
 

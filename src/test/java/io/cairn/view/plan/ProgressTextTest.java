@@ -72,9 +72,9 @@ class ProgressTextTest {
   void saysWhatABootingNodeIsWaitedFor() {
     NodeName node = new NodeName("node1");
     assertThat(ProgressText.booting(node, List.of("a.mount")))
-        .isEqualTo("node1 is still booting: waiting for a.mount, 3 min at most");
+        .isEqualTo("node1 is still starting a.mount: waiting 3 min at most");
     assertThat(ProgressText.booting(node, List.of("a.mount", "b.mount", "c.service")))
-        .isEqualTo("node1 is still booting: waiting for a.mount and 2 more, 3 min at most");
+        .isEqualTo("node1 is still starting a.mount and 2 more: waiting 3 min at most");
   }
 
   @Test
