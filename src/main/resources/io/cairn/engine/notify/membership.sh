@@ -57,7 +57,7 @@ report_fencings() {
     at=$(date --date="$completed" +%s) && [ "$at" -gt "$known" ] || continue
     note "fenced-$target"
     is_open "fenced-$target" || raise "fenced-$target" fenced critical "$target" "$target was fenced" \
-      "Pacemaker fenced $target at $(date -u --date="@$at" '+%H:%M:%S UTC'). It fences a node that does not answer, or cannot stop a resource." \
+      "Pacemaker fenced $target at $(date -u --date="@$at" '+%Y-%m-%d %H:%M:%S UTC'). It fences a node that does not answer, or cannot stop a resource." \
       'cairn status' || continue
     save "fenced/$target" "$at"
   done
