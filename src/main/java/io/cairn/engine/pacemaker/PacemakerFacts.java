@@ -141,6 +141,11 @@ record PacemakerFacts(
     return reachesWitness() && words.contains("witness unconfirmed");
   }
 
+  /** Whether Corosync runs at real-time priority, and corosync-qdevice does not. */
+  boolean outranksQdevice() {
+    return words.contains("qdevice outranked");
+  }
+
   /** A prefix of the checksum of the CA certificate that the node trusts for the witness. */
   Optional<String> witnessCa() {
     return after("ca ").findFirst();

@@ -111,9 +111,6 @@ record PacemakerPlanner(Context context, Members members) {
             .anyMatch(commands::contains);
     if (changesUnits && PacemakerFacts.of(facts).decides()) {
       commands.add(UnitCommands.RELOAD);
-      if (commands.contains(Command.put(Qdevice.PRIORITY))) {
-        commands.add(Qdevice.RAISE_PRIORITY_NOW);
-      }
     }
     return commands.isEmpty()
         ? Optional.empty()

@@ -64,9 +64,6 @@ record Qdevice(Context context, Members members, NodeName witness) {
           """
               .formatted(RAISE_PRIORITY));
 
-  /** For a daemon that has started without {@link #PRIORITY}. */
-  static final Command RAISE_PRIORITY_NOW = Command.script(RAISE_PRIORITY + " || true");
-
   static final String SERVER = "corosync-qnetd.service";
   static final String SERVER_DROP_INS = Units.path(SERVER) + ".d";
   private static final String SERVER_DB = "/etc/corosync/qnetd/nssdb";
@@ -93,9 +90,7 @@ record Qdevice(Context context, Members members, NodeName witness) {
     return NodeCondition.COROSYNC_QNETD_UP.on(witness);
   }
 
-  /**
-   * The steps for the witness and the nodes' certificates; none while the witness is unreachable.
-   */
+  /** The steps for the witness and the nodes' certificates, if it is reachable, and priorities. */
   List<Step> steps() {
     List<Step> steps = new ArrayList<>();
     if (context.facts(witness).isPresent()
@@ -105,6 +100,7 @@ record Qdevice(Context context, Members members, NodeName witness) {
     members.nodes().stream()
         .filter(this::needsCertificate)
         .forEach(node -> steps.addAll(certify(node)));
+    members.nodes().stream().filter(this::isOutranked).map(Qdevice::raise).forEach(steps::add);
     return steps;
   }
 
@@ -112,6 +108,24 @@ record Qdevice(Context context, Members members, NodeName witness) {
     Optional<String> trusted =
         context.facts(node).map(PacemakerFacts::of).flatMap(PacemakerFacts::witnessCa);
     return context.facts(witness).isPresent() && (trusted.isEmpty() || !trusted.equals(ca()));
+  }
+
+  private boolean isOutranked(NodeName node) {
+    return context
+        .facts(node)
+        .map(PacemakerFacts::of)
+        .filter(PacemakerFacts::outranksQdevice)
+        .isPresent();
+  }
+
+  /** For a daemon that has started without {@link #PRIORITY}. */
+  private static Step raise(NodeName node) {
+    return Step.node("witness", "priority", node)
+        .says(
+            "Give corosync-qdevice real-time priority",
+            "on a busy node, Corosync can delay the witness's vote until the node is reset")
+        .runs(Command.script(RAISE_PRIORITY))
+        .build();
   }
 
   private List<String> said() {

@@ -1,5 +1,7 @@
 # Probe: the state of Corosync, Pacemaker, qdevice and SBD on a node; one fact on each line.
 ## Inputs: active enabled
+# policy PROGRAM: its scheduling policy (proc_pid_stat(5), field 41)
+policy() { cut -d ' ' -f 41 "/proc/$(pidof -s "$1")/stat" 2> /dev/null; }
 for service in corosync.service pacemaker.service corosync-qdevice.service sbd.service; do
   unit "$service"
   printf '%s %s\n%s %s\n' "$service" "$active" "$service" "$enabled"
@@ -11,7 +13,10 @@ for service in corosync.service pacemaker.service corosync-qdevice.service sbd.s
     corosync.service:active)
       corosync-cfgtool -s 2> /dev/null |
         awk '$1 == "addr" { here = $3 } $1 == "nodeid:" && $3 == "disconnected" { print "link-down", $2 + 0, here }' ;;
-    corosync-qdevice.service:active) corosync-qdevice-tool -s 2> /dev/null | sed -n 's/^State:[[:space:]]*/witness /p' ;;
+    corosync-qdevice.service:active)
+      corosync-qdevice-tool -s 2> /dev/null | sed -n 's/^State:[[:space:]]*/witness /p'
+      # 0 is SCHED_OTHER; Corosync has it too if the kernel refuses real-time scheduling
+      [ "$(policy corosync-qdevice)" != 0 ] || [ "$(policy corosync)" = 0 ] || echo 'qdevice outranked' ;;
     sbd.service:active) ! read -r name < /sys/class/watchdog/watchdog0/identity || echo "watchdog $name" ;;
   esac
 done

@@ -20,14 +20,15 @@ class QdeviceTest {
         EditedCase.of(
             "automatic/witness",
             folder,
-            (_, text) -> text.replaceFirst("= file:.*/cairn-priority.conf\n(\\|.*\n)+", ""));
+            (_, text) ->
+                text.replace(
+                    "| witness Connected\n", "| witness Connected\n| qdevice outranked\n"));
 
     List<Step> steps = Planner.plan(context).plan().steps();
 
     assertThat(steps)
         .extracting(Step::id)
-        .containsExactly("pacemaker/scripts@db1", "pacemaker/scripts@db2");
-    assertThat(Stack.text(steps))
-        .containsSubsequence("cairn-priority.conf", "daemon-reload", "chrt --rr --pid 99 || true");
+        .containsExactly("witness/priority@db1", "witness/priority@db2");
+    assertThat(Stack.text(steps)).contains("chrt --rr --pid 99").doesNotContain("restart");
   }
 }
