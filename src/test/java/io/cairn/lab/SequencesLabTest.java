@@ -359,6 +359,44 @@ class SequencesLabTest {
     Acknowledged.await(program, 5);
   }
 
+  /** On Debian 13, the drop-in alone does not change the filter of the running daemon. */
+  @Test
+  void anInterruptedUpdateOfTheWitnessIsRepeated() {
+    begin(automatic);
+    lab("power off db2");
+    lab("power off db1");
+    lab("power on db2");
+    await("db2", "crm_mon --one-shot | grep 'OFFLINE.*db1'");
+    interruptingTheFilterUpdate("failover", "r0", "db2", "--yes", "--lab");
+    assertThat(program.cairn("status", "--lab").text()).contains("HA-28");
+    assertThat(program.cairn("failover", "r0", "db2", "--yes", "--lab").exits(0).text())
+        .contains("Refuse db1 the witness's vote");
+    assertThat(program.cairn("status", "--lab").text()).doesNotContain("HA-28");
+
+    lab("power on db1");
+    await("db1", "crm_mon --one-shot | grep 'Online: . db1 db2'");
+    interruptingTheFilterUpdate("rejoin", "db1", "--yes", "--lab");
+    assertThat(program.cairn("apply", "--yes", "--lab").exits(0).text())
+        .contains("Let db1 have the witness's vote again");
+    recoversWithAllWrites();
+  }
+
+  /** Kills the step on the witness after its daemon-reload. */
+  private void interruptingTheFilterUpdate(String... command) {
+    on(
+        "client",
+        """
+        cat > /usr/local/bin/systemctl << 'END'
+        #!/bin/sh
+        [ "$1" = set-property ] || exec /usr/bin/systemctl "$@"
+        rm "$0"
+        kill -KILL $PPID
+        END
+        chmod +x /usr/local/bin/systemctl""");
+    program.cairn(command);
+    on("client", "[ ! -e /usr/local/bin/systemctl ]");
+  }
+
   /**
    * The restarting primary must not take the witness's vote from the standby, even for a moment.
    */

@@ -66,6 +66,10 @@ record Qdevice(Context context, Members members, NodeName witness) {
 
   static final String SERVER = "corosync-qnetd.service";
   static final String SERVER_DROP_INS = Units.path(SERVER) + ".d";
+
+  /** The markers of {@link WitnessBlock}. */
+  static final String UNAPPLIED = "/run/cairn/unapplied";
+
   private static final String SERVER_DB = "/etc/corosync/qnetd/nssdb";
   private static final String CA = SERVER_DB + "/qnetd-cacert.crt";
   private static final String CLIENT_DB = "/etc/corosync/qdevice/net/nssdb";
@@ -76,8 +80,9 @@ record Qdevice(Context context, Members members, NodeName witness) {
           """
           unit %1$s; echo "$active $enabled"
           [ ! -s %2$s ] || sha256sum < %2$s | cut -c 1-12
-          [ ! -d %3$s ] || systemctl show --property=DropInPaths %1$s"""
-              .formatted(SERVER, CA, SERVER_DROP_INS),
+          [ ! -d %3$s ] || systemctl show --property=DropInPaths %1$s
+          [ ! -d %4$s ] || echo Unapplied= %4$s/*"""
+              .formatted(SERVER, CA, SERVER_DROP_INS, UNAPPLIED),
           List.of(SERVER));
 
   /** The node has a certificate that the witness accepts. */
@@ -139,7 +144,7 @@ record Qdevice(Context context, Members members, NodeName witness) {
   }
 
   private Optional<String> ca() {
-    return said().stream().skip(1).filter(line -> !line.startsWith("DropInPaths=")).findFirst();
+    return said().stream().skip(1).filter(line -> !line.contains("=")).findFirst();
   }
 
   private Step serve() {

@@ -54,18 +54,34 @@ public record WitnessBlock(Context context) {
         .formatted(Qdevice.SERVER_DROP_INS, node, context.cluster().name());
   }
 
-  /** False while the witness does not answer. */
-  public boolean blocks(NodeName node) {
+  /**
+   * Exists while the daemon's filter may differ from the drop-in, so that an interrupted step is
+   * planned again. A boot removes the marker, and applies the drop-in.
+   */
+  private String marker(NodeName node) {
+    return "%s/%s@%s.block".formatted(Qdevice.UNAPPLIED, node, context.cluster().name());
+  }
+
+  private boolean isListed(String file) {
     return witness()
         .flatMap(context::facts)
         .flatMap(facts -> facts.reply(Qdevice.PROBE.name()))
-        .filter(reply -> reply.out().contains(dropIn(node)))
+        .filter(reply -> reply.out().contains(file))
         .isPresent();
+  }
+
+  /** Whether the witness has a block, or a part of one; false while it does not answer. */
+  public boolean blocks(NodeName node) {
+    return isListed(dropIn(node)) || isListed(marker(node));
+  }
+
+  private boolean isInForce(NodeName node) {
+    return isListed(dropIn(node)) && !isListed(marker(node));
   }
 
   /** Those of these nodes that need a block before another node takes over from them. */
   public List<NodeName> unblocked(List<NodeName> dead) {
-    return nodes().stream().filter(node -> dead.contains(node) && !blocks(node)).toList();
+    return nodes().stream().filter(node -> dead.contains(node) && !isInForce(node)).toList();
   }
 
   /** The steps that block these nodes; none while the witness does not answer. */
@@ -90,6 +106,7 @@ public record WitnessBlock(Context context) {
                         "peerHosts", hosts(nodes().stream().filter(peer -> !peer.equals(node))))
                     .with("cluster", context.cluster().name())
                     .with("dropIn", dropIn(node))
+                    .with("marker", marker(node))
                     .withShell("applyFilter", APPLY_FILTER.toShell())
                     .with("header", ManagedFile.HEADER + "[Service]")
                     .text()))
@@ -139,10 +156,12 @@ public record WitnessBlock(Context context) {
             "Let " + node + " have the witness's vote again", "the node no longer has its old data")
         .mark(PlanSymbol.CHANGE)
         .runs(
+            Command.exec("install", "-D", "--mode=644", "/dev/null", marker(node)),
             Command.exec("rm", "--force", "--", dropIn(node)),
             Command.exec("sync", Qdevice.SERVER_DROP_INS),
             UnitCommands.RELOAD,
-            APPLY_FILTER)
+            APPLY_FILTER,
+            Command.exec("rm", "--", marker(node)))
         .provides(Qdevice.serves(witness))
         .build();
   }
@@ -157,7 +176,7 @@ public record WitnessBlock(Context context) {
                     .anyMatch(seen -> seen.isOverruled(node, resource)))
         .filter(
             resource ->
-                !blocks(node) && (context.facts(node).isEmpty() || trustsItself(node, resource)))
+                !isInForce(node) && (context.facts(node).isEmpty() || trustsItself(node, resource)))
         .findFirst();
   }
 

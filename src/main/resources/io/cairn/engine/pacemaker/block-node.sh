@@ -15,8 +15,9 @@ timeout 30 systemd-run --quiet --wait --collect --property=IPAddressDeny=any bas
   refuse 'systemd cannot filter addresses on this host'
 [ -z "$(systemctl show --property=IPAddressAllow --value corosync-qnetd.service)" ] ||
   refuse 'IPAddressAllow= of corosync-qnetd.service would override the block'
-file=@dropIn@
-mkdir -p "${file%/*}"
+file=@dropIn@ marker=@marker@
+mkdir -p "${file%/*}" "${marker%/*}"
+: > "$marker"
 { printf '%s\n' @header@; printf '%s\n' "$blocked" | sed 's/^/IPAddressDeny=/'; } > "$file.new"
 sync "$file.new"
 mv -f "$file.new" "$file"
@@ -30,4 +31,9 @@ is_in_force() {
   bash -ec 'echo $$ > "$0/cgroup.procs"; for address; do ! echo 2> /dev/null > "/dev/udp/$address/9" || exit 1; done' "$group" $blocked
 }
 ## the file counts as the block, so it must not stay
-{ apply_filter && is_in_force; } || { rm -f "$file"; apply_filter; refuse 'systemd does not apply the filter to the running corosync-qnetd'; }
+{ apply_filter && is_in_force; } || {
+  rm -f "$file"
+  ! apply_filter || rm -f "$marker"
+  refuse 'systemd does not apply the filter to the running corosync-qnetd'
+}
+rm -f "$marker"

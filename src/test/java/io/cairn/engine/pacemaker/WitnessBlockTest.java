@@ -25,6 +25,7 @@ class WitnessBlockTest {
   private static final NodeName DB1 = new NodeName("db1");
   private static final String DROP_IN =
       "/etc/systemd/system/corosync-qnetd.service.d/cairn-block-db1@ha.conf";
+  private static final String MARKER = "/run/cairn/unapplied/db1@ha.block";
 
   /** Edits the recorded healthy cluster; these nodes do not answer. */
   private static WitnessBlock seen(Path folder, UnaryOperator<String> edit, String... off)
@@ -46,6 +47,30 @@ class WitnessBlockTest {
 
   private static String blocked(String text) {
     return text.replaceFirst("= pacemaker:witness\n.*\n.*\n", "$0| DropInPaths=" + DROP_IN + "\n");
+  }
+
+  private static String interrupted(String text) {
+    return text.replaceFirst("= pacemaker:witness\n.*\n.*\n", "$0| Unapplied= " + MARKER + "\n");
+  }
+
+  @Test
+  void anInterruptedBlockCountsAsMissing(@TempDir Path one, @TempDir Path other)
+      throws IOException {
+    WitnessBlock whole = seen(one, text -> blocked(overruled(text)), "db1");
+    assertThat(whole.findings()).isEmpty();
+    assertThat(whole.unblocked(List.of(DB1))).isEmpty();
+
+    WitnessBlock block = seen(other, text -> interrupted(blocked(overruled(text))), "db1");
+    assertThat(block.findings()).extracting(Finding::code).containsExactly("HA-28");
+    assertThat(block.unblocked(List.of(DB1))).containsExactly(DB1);
+    assertThat(block.steps()).extracting(Step::id).containsExactly("witness/block-db1@arbiter");
+  }
+
+  @Test
+  void anInterruptedLiftIsRepeated(@TempDir Path folder) throws IOException {
+    assertThat(Planner.plan(seen(folder, WitnessBlockTest::interrupted).context()).plan().steps())
+        .extracting(Step::id)
+        .containsExactly("witness/unblock-db1@arbiter");
   }
 
   @Test
@@ -108,7 +133,7 @@ class WitnessBlockTest {
         : > systemctl
         : > findmnt
         chmod +x ./*
-        trap 'grep -s ^IP %s || :' EXIT
+        trap 'grep -s ^IP %s || :; [ ! -e %s ] || echo marker' EXIT
         %s
         """
                         .formatted(
@@ -116,6 +141,7 @@ class WitnessBlockTest {
                             filterTest,
                             daemonTest,
                             DROP_IN,
+                            MARKER,
                             step.commands().getFirst().toShell())))
         .isEqualToNormalizingWhitespace(result);
   }
