@@ -1,7 +1,7 @@
 # Probe: the state of Corosync, Pacemaker, qdevice and SBD on a node; one fact on each line.
 ## Inputs: active enabled
-# policy PROGRAM: its scheduling policy (proc_pid_stat(5), field 41)
-policy() { cut -d ' ' -f 41 "/proc/$(pidof -s "$1")/stat" 2> /dev/null; }
+# policy SERVICE: the scheduling policy of its main process (proc_pid_stat(5), field 41)
+policy() { cut -d ' ' -f 41 "/proc/$(systemctl show --property=MainPID --value "$1.service")/stat" 2> /dev/null; }
 for service in corosync.service pacemaker.service corosync-qdevice.service sbd.service; do
   unit "$service"
   printf '%s %s\n%s %s\n' "$service" "$active" "$service" "$enabled"
