@@ -1,7 +1,7 @@
 # Probe: the state of Corosync, Pacemaker, qdevice and SBD on a node; one fact on each line.
 ## Inputs: active enabled
-# policy SERVICE: the scheduling policy of its main process (proc_pid_stat(5), field 41)
-policy() { cut -d ' ' -f 41 "/proc/$(systemctl show --property=MainPID --value "$1.service")/stat" 2> /dev/null; }
+# policy PID_FILE: the scheduling policy of that process (proc_pid_stat(5), field 41)
+policy() { read -r pid < "$1" && cut -d ' ' -f 41 "/proc/$pid/stat"; } 2> /dev/null
 for service in corosync.service pacemaker.service corosync-qdevice.service sbd.service; do
   unit "$service"
   printf '%s %s\n%s %s\n' "$service" "$active" "$service" "$enabled"
@@ -16,7 +16,9 @@ for service in corosync.service pacemaker.service corosync-qdevice.service sbd.s
     corosync-qdevice.service:active)
       corosync-qdevice-tool -s 2> /dev/null | sed -n 's/^State:[[:space:]]*/witness /p'
       # 0 is SCHED_OTHER; Corosync has it too if the kernel refuses real-time scheduling
-      [ "$(policy corosync-qdevice)" != 0 ] || [ "$(policy corosync)" = 0 ] || echo 'qdevice outranked' ;;
+      ## the PID files: corosync-qdevice(8), lock_file; corosync(8), -l
+      [ "$(policy /run/corosync-qdevice/corosync-qdevice.pid)" != 0 ] ||
+        [ "$(policy /run/corosync.pid)" = 0 ] || echo 'qdevice outranked' ;;
     sbd.service:active) ! read -r name < /sys/class/watchdog/watchdog0/identity || echo "watchdog $name" ;;
   esac
 done
