@@ -21,7 +21,15 @@ load() {
   read_state
 }
 
-say() { logger --tag cairn-stack --priority "daemon.$1" "$resource: $2"; last_words=$2; }
+# Fencing can follow a critical message. journald syncs the journal at once (journald.conf(5), SyncIntervalSec=), but only
+# for a message without a syslog facility (systemd, src/journal/journald-server.c, server_schedule_sync).
+say() { # PRIORITY MESSAGE
+  case $1 in
+    crit) printf 'SYSLOG_IDENTIFIER=cairn-stack\nPRIORITY=2\nMESSAGE=%s\n' "$resource: $2" | logger --journald ;;
+    *) logger --tag cairn-stack --priority "daemon.$1" "$resource: $2" ;;
+  esac
+  last_words=$2
+}
 # Pacemaker shows this line beside the failure (Pacemaker Administration, "Resource Agents").
 give_up() { echo "ocf-exit-reason:${1:-$last_words}" >&2; }
 
@@ -371,7 +379,6 @@ stop() {
 
 case $1 in
   start) load; supervise start 600; start ;;
-  # at this priority the journal is synced at once, and keeps the cause through the fencing (journald.conf(5), SyncIntervalSec=)
   stop) load; supervise stop 300; stop || { say crit 'the stop has failed: Pacemaker fences this node'; exit 1; } ;;
   monitor | status) load; monitor ;;
   validate-all) [ -n "$resource" ] || exit 2 ;;

@@ -34,9 +34,10 @@ record AgentBed(Path root) {
     bed.write("sys/class/net/eth0/carrier", "1\n");
     bed.write("calls", "");
     bed.clock(1000);
-    for (String tool : List.of("logger", "attrd_updater", "crm_node", "renice")) {
+    for (String tool : List.of("attrd_updater", "crm_node", "renice")) {
       bed.program(tool, "");
     }
+    bed.program("logger", "[ \"$1\" != --journald ] || cat >> calls");
     bed.program("crm_attribute", "case $* in *'--default no') echo no ;; esac");
     bed.program("cibadmin", "echo '<cib epoch=\"9\" admin_epoch=\"2\"/>'");
     bed.program("drbdadm", "");

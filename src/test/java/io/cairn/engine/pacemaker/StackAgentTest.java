@@ -387,7 +387,14 @@ class StackAgentTest {
     assertThat(monitorAt(1210)).isZero();
     assertThat(monitorAt(1220)).isEqualTo(1);
     assertThat(node.run("stack.sh", "stop")).isEqualTo(1);
-    assertThat(node.calls()).noneMatch(call -> call.startsWith("systemctl stop"));
+    assertThat(node.calls())
+        .noneMatch(call -> call.startsWith("systemctl stop"))
+        // only a critical message without a facility syncs the journal before the fencing
+        .containsSequence(
+            "logger --journald",
+            "SYSLOG_IDENTIFIER=cairn-stack",
+            "PRIORITY=2",
+            "MESSAGE=r0: the stop has failed: Pacemaker fences this node");
   }
 
   @ParameterizedTest
