@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -128,7 +129,7 @@ class BootWaitTest {
 
   @Test
   void asksAllAnewWhenOneHadToBeWaitedFor() throws IOException {
-    List<String> asked = Collections.synchronizedList(new ArrayList<>());
+    List<String> asked = new CopyOnWriteArrayList<>();
     List<String> waits = new ArrayList<>();
     new Surveyor(NONE, Clock.systemUTC())
         .surveyBooted(
