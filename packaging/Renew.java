@@ -6,7 +6,6 @@ import java.lang.classfile.ClassFile.StackMapsOption;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Enumeration;
@@ -28,10 +27,15 @@ final class Renew {
 
   private Renew() {}
 
-  /** FROM TO: folders. */
+  /**
+   * PROGRAM TO: a jar file and a folder. The manifest names the libraries, since Maven leaves their
+   * older versions beside them.
+   */
   public static void main(String[] arguments) throws IOException {
-    try (DirectoryStream<Path> libraries = Files.newDirectoryStream(Path.of(arguments[0]))) {
-      for (Path library : libraries) {
+    Path program = Path.of(arguments[0]);
+    try (JarFile jar = new JarFile(program.toFile())) {
+      for (String name : jar.getManifest().getMainAttributes().getValue("Class-Path").split(" ")) {
+        Path library = program.resolveSibling(name);
         copy(library, Path.of(arguments[1]).resolve(library.getFileName()));
       }
     }
