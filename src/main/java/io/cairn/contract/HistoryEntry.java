@@ -2,9 +2,6 @@ package io.cairn.contract;
 
 import static io.cairn.shell.Jackson.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Comparator;
@@ -14,6 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One command that changed the cluster, as the nodes keep it. A later entry with the same id
@@ -89,14 +89,14 @@ public record HistoryEntry(
       JsonNode json = JSON.readTree(line);
       return Optional.of(
           new HistoryEntry(
-              json.path("id").asText(),
-              Instant.parse(json.path("time").asText()),
-              json.path("author").asText(),
-              json.path("command").asText(),
-              Optional.of(json.path("revision").asInt()).filter(number -> number > 0),
-              State.valueOf(json.path("state").asText().toUpperCase(Locale.ROOT)),
-              json.path("steps").asInt()));
-    } catch (JsonProcessingException | DateTimeException | IllegalArgumentException _) {
+              json.path("id").asString(""),
+              Instant.parse(json.path("time").asString("")),
+              json.path("author").asString(""),
+              json.path("command").asString(""),
+              Optional.of(json.path("revision").asInt(0)).filter(number -> number > 0),
+              State.valueOf(json.path("state").asString("").toUpperCase(Locale.ROOT)),
+              json.path("steps").asInt(0)));
+    } catch (JacksonException | DateTimeException | IllegalArgumentException _) {
       return Optional.empty();
     }
   }

@@ -94,6 +94,7 @@ public record ReleasePlanner(Context context) {
     return step.role() == StepRole.ENDS_RELEASE;
   }
 
+  @SuppressWarnings("DistinctVarargsChecker") // each node is adjusted twice
   public List<Step> steps() {
     List<ForeignNode> nodes = ForeignNode.all(context);
     if (isUntouched()) {

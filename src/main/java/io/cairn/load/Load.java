@@ -2,8 +2,6 @@ package io.cairn.load;
 
 import static io.cairn.shell.Jackson.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.shell.Shell;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +9,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** A load generator that stresses a layer for a while, and parses the result. */
 public sealed interface Load {
@@ -63,7 +63,7 @@ public sealed interface Load {
         return job.isMissingNode()
             ? List.of()
             : Stream.of("read", "write").map(way -> figures(job, way)).toList();
-      } catch (JsonProcessingException _) {
+      } catch (JacksonException _) {
         return List.of();
       }
     }
@@ -73,12 +73,12 @@ public sealed interface Load {
       JsonNode within = seen.path("clat_ns").path("percentile");
       return new Figures(
           way + "s",
-          seen.path("iops").asDouble(),
-          within.path("50.000000").asDouble() / 1e6,
-          within.path("95.000000").asDouble() / 1e6,
-          within.path("99.000000").asDouble() / 1e6,
-          seen.path("clat_ns").path("max").asDouble() / 1e6,
-          job.path("error").asLong());
+          seen.path("iops").asDouble(0),
+          within.path("50.000000").asDouble(0) / 1e6,
+          within.path("95.000000").asDouble(0) / 1e6,
+          within.path("99.000000").asDouble(0) / 1e6,
+          seen.path("clat_ns").path("max").asDouble(0) / 1e6,
+          job.path("error").asLong(0));
     }
   }
 

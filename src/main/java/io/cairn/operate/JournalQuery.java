@@ -2,8 +2,6 @@ package io.cairn.operate;
 
 import static io.cairn.shell.Jackson.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.contract.LogEntry;
 import io.cairn.contract.fact.Probe;
 import io.cairn.contract.systemd.MemberUnits;
@@ -27,6 +25,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The part of the nodes' journals that explains a failover: the cluster daemons, Cairn's agents,
@@ -130,7 +130,7 @@ public record JournalQuery(Cluster cluster, Optional<Layer> layer, boolean withO
         output
             .lines()
             .flatMap(line -> json(line).stream())
-            .filter(json -> json.path("__REALTIME_TIMESTAMP").asLong() > 0)
+            .filter(json -> json.path("__REALTIME_TIMESTAMP").asLong(0) > 0)
             .toList();
     List<JsonNode> oldestFirst =
         all.size() > 1 && time(all.getFirst()).isAfter(time(all.getLast())) ? all.reversed() : all;
@@ -143,7 +143,7 @@ public record JournalQuery(Cluster cluster, Optional<Layer> layer, boolean withO
                 entry -> others.stream().noneMatch(other -> other.matcher(entry.message()).find()))
             .sorted(Comparator.comparing(LogEntry::time))
             .toList(),
-        oldestFirst.reversed().stream().findFirst().map(json -> json.path("__CURSOR").asText()),
+        oldestFirst.reversed().stream().findFirst().map(json -> json.path("__CURSOR").asString("")),
         all.size() >= LIMIT);
   }
 
@@ -166,13 +166,13 @@ public record JournalQuery(Cluster cluster, Optional<Layer> layer, boolean withO
   private static Optional<JsonNode> json(String line) {
     try {
       return Optional.of(JSON.readTree(line));
-    } catch (JsonProcessingException _) {
+    } catch (JacksonException _) {
       return Optional.empty();
     }
   }
 
   private static Instant time(JsonNode json) {
-    return Instant.EPOCH.plus(json.path("__REALTIME_TIMESTAMP").asLong(), ChronoUnit.MICROS);
+    return Instant.EPOCH.plus(json.path("__REALTIME_TIMESTAMP").asLong(0), ChronoUnit.MICROS);
   }
 
   private static LogEntry entry(NodeName node, JsonNode json) {
@@ -190,10 +190,10 @@ public record JournalQuery(Cluster cluster, Optional<Layer> layer, boolean withO
    */
   private static String text(JsonNode value) {
     if (!value.isArray()) {
-      return value.isNull() ? "(longer than 4096 bytes)" : value.asText();
+      return value.isNull() ? "(longer than 4096 bytes)" : value.asString("");
     }
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    value.forEach(each -> bytes.write(each.asInt()));
+    value.forEach(each -> bytes.write(each.asInt(0)));
     return bytes.toString(StandardCharsets.UTF_8);
   }
 }

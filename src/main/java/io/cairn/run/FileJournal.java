@@ -2,8 +2,6 @@ package io.cairn.run;
 
 import static io.cairn.shell.Jackson.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.contract.step.Action;
 import io.cairn.shell.Reply;
 import java.io.IOException;
@@ -16,6 +14,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The journal as a file of JSON lines beside the cluster file, only ever appended to. */
 public final class FileJournal implements Journal {
@@ -95,8 +94,6 @@ public final class FileJournal implements Journal {
           JSON.writeValueAsString(entry) + "\n",
           StandardOpenOption.CREATE,
           StandardOpenOption.APPEND);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("This is a bug in Cairn: journal entry not written", e);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write the journal " + file, e);
     }

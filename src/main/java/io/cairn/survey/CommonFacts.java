@@ -1,6 +1,5 @@
 package io.cairn.survey;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.contract.fact.AdminState;
 import io.cairn.contract.fact.BlockDevices;
 import io.cairn.contract.fact.BlockDevices.Access;
@@ -25,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** The probes of every survey, and the parsers of their replies. */
 final class CommonFacts {
@@ -169,7 +169,7 @@ final class CommonFacts {
   }
 
   private static void add(JsonNode json, Optional<String> parent, Map<String, Device> devices) {
-    String path = json.path("name").asText();
+    String path = json.path("name").asString("");
     List<String> parents = new ArrayList<>();
     Optional.ofNullable(devices.get(path)).ifPresent(known -> parents.addAll(known.parents()));
     parent.ifPresent(parents::add);
@@ -183,13 +183,13 @@ final class CommonFacts {
     List<String> mountPoints = new ArrayList<>();
     for (JsonNode point : json.path("mountpoints")) {
       if (!point.isNull()) {
-        mountPoints.add(point.asText());
+        mountPoints.add(point.asString(""));
       }
     }
     return new Device(
         path,
-        new Size(json.path("size").asLong()),
-        json.path("type").asText(),
+        new Size(json.path("size").asLong(0)),
+        json.path("type").asString(""),
         text(json, "fstype"),
         text(json, "uuid"),
         text(json, "pttype"),
@@ -197,21 +197,21 @@ final class CommonFacts {
         mountPoints,
         text(json, "serial"),
         parents,
-        json.path("ro").asBoolean() ? Access.READ_ONLY : Access.READ_WRITE,
-        json.path("rota").asBoolean() ? Medium.ROTATING : Medium.SOLID,
+        json.path("ro").asBoolean(false) ? Access.READ_ONLY : Access.READ_WRITE,
+        json.path("rota").asBoolean(false) ? Medium.ROTATING : Medium.SOLID,
         // in sectors of 512 bytes, regardless of the disk's sector size
         Optional.of(json.path("start"))
             .filter(JsonNode::isIntegralNumber)
-            .map(start -> new Size(start.asLong() * 512)),
+            .map(start -> new Size(start.asLong(0) * 512)),
         Optional.of(json.path("log-sec"))
             .filter(JsonNode::isIntegralNumber)
-            .map(sector -> new Size(sector.asLong())));
+            .map(sector -> new Size(sector.asLong(0))));
   }
 
   private static Optional<String> text(JsonNode json, String key) {
     JsonNode value = json.path(key);
-    return value.isTextual() && !value.asText().isEmpty()
-        ? Optional.of(value.asText())
+    return value.isString() && !value.asString("").isEmpty()
+        ? Optional.of(value.asString(""))
         : Optional.empty();
   }
 
@@ -220,12 +220,12 @@ final class CommonFacts {
     for (JsonNode mount : ToolJson.parse(reply).path("filesystems")) {
       mounts.add(
           new Mounts.Mount(
-              mount.path("target").asText(),
-              mount.path("source").asText(),
-              mount.path("fstype").asText(),
-              List.of(mount.path("options").asText().split(",")),
-              mount.path("used").asLong(),
-              mount.path("size").asLong()));
+              mount.path("target").asString(""),
+              mount.path("source").asString(""),
+              mount.path("fstype").asString(""),
+              List.of(mount.path("options").asString("").split(",")),
+              mount.path("used").asLong(0),
+              mount.path("size").asLong(0)));
     }
     return new Mounts(mounts);
   }

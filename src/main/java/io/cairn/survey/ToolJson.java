@@ -2,10 +2,10 @@ package io.cairn.survey;
 
 import static io.cairn.shell.Jackson.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.cairn.shell.Reply;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** A parser for the JSON output of tools. */
 final class ToolJson {
@@ -19,7 +19,7 @@ final class ToolJson {
     }
     try {
       return JSON.readTree(reply.out());
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new UnreadableReply("not JSON: " + e.getOriginalMessage(), e);
     }
   }

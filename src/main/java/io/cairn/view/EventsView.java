@@ -1,7 +1,5 @@
 package io.cairn.view;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.contract.ClusterEvent;
 import io.cairn.graph.name.NodeName;
 import io.cairn.view.format.Json;
@@ -13,6 +11,8 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The timeline of {@code cairn events}, as text and as JSON. */
 public final class EventsView {

@@ -1,9 +1,9 @@
 package io.cairn.view;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.diagnostic.Finding;
 import io.cairn.view.format.Json;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** The JSON view of findings. */
 public final class FindingJson {

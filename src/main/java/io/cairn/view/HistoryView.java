@@ -1,6 +1,5 @@
 package io.cairn.view;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.contract.HistoryEntry;
 import io.cairn.graph.name.NodeName;
 import io.cairn.shell.Printable;
@@ -9,6 +8,7 @@ import io.cairn.view.terminal.Color;
 import io.cairn.view.terminal.Screen;
 import io.cairn.view.terminal.Table;
 import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The commands of {@code cairn history}, as text and as JSON. */
 public final class HistoryView {

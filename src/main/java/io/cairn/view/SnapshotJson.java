@@ -1,10 +1,10 @@
 package io.cairn.view;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.contract.snapshot.Snapshot;
 import io.cairn.view.format.Json;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The JSON view of snapshots. */
 public final class SnapshotJson {

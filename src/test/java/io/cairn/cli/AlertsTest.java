@@ -2,7 +2,6 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.app.ManageAlerts;
 import io.cairn.app.WatchCluster;
 import io.cairn.app.WatchClusterTest;
@@ -36,6 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The commands around alerts, on two nodes that are mount namespaces with their own state
@@ -219,7 +219,7 @@ class AlertsTest {
     Files.createFile(directory.resolve("node1.dead"));
     JsonNode json = Jackson.JSON.readTree(exits(2, cairn("events", "--json")).out());
     assertThat(json.path("unread").toString()).isEqualTo("[\"node1\"]");
-    assertThat(json.path("events").findValuesAsText("command")).containsExactly("cairn status");
+    assertThat(json.path("events").findValuesAsString("command")).containsExactly("cairn status");
   }
 
   @Test

@@ -2,8 +2,6 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.Golden;
 import io.cairn.cli.Desk.CommandResult;
 import java.io.IOException;
@@ -13,6 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Exit codes, errors, and the choice of a part, from the words typed to the marks on the nodes. */
 @Tag("slow")
@@ -205,14 +205,14 @@ class CommandsTest {
   void planInJsonStandsAloneEvenWhereItIsRefused() throws IOException {
     JsonNode plan = json(desk.cairn("plan", "--json", "--target", "r0"));
     assertThat(plan.path("refused").asBoolean()).isFalse();
-    assertThat(plan.path("chosen").path("layers").get(0).asText()).isEqualTo("r0");
+    assertThat(plan.path("chosen").path("layers").get(0).asString()).isEqualTo("r0");
     assertThat(plan.path("along").toString()).contains("tools/write@node1");
     assertThat(plan.path("leftOut")).hasSize(15);
     Files.createFile(desk.node("node2").resolve("dead"));
     CommandResult refused = desk.cairn("plan", "--json");
     assertThat(refused.exit()).isEqualTo(1);
     assertThat(json(refused).path("refused").asBoolean()).isTrue();
-    assertThat(json(refused).path("findings").get(0).path("code").asText()).isEqualTo("CHALK-01");
+    assertThat(json(refused).path("findings").get(0).path("code").asString()).isEqualTo("CHALK-01");
   }
 
   @Test
@@ -225,7 +225,7 @@ class CommandsTest {
             // this machine's own system
             .replaceAll("node1  \\S+ \\S+  clock .*", "node1  ..."));
     JsonNode status = json(desk.cairn("status", "--json", "--target", "store2"));
-    assertThat(status.path("layers").findValuesAsText("name")).containsExactly("r1", "store2");
+    assertThat(status.path("layers").findValuesAsString("name")).containsExactly("r1", "store2");
   }
 
   @Test
@@ -241,7 +241,7 @@ class CommandsTest {
     desk.cairn("apply", "--yes");
     CommandResult feasibility = desk.cairn("move", "mysql", "node2", "--dry-run", "--json");
     assertThat(feasibility.exit()).isEqualTo(2);
-    assertThat(json(feasibility).path("plan").path("steps").findValuesAsText("id"))
+    assertThat(json(feasibility).path("plan").path("steps").findValuesAsString("id"))
         .containsExactly(
             "mysql/stop@node1",
             "store1/stop@node1",
@@ -280,13 +280,13 @@ class CommandsTest {
     assertThat(desk.run("check", desk.file().toString()).exit()).isZero();
     CommandResult clean = desk.cairn("check", "--json");
     assertThat(clean.exit()).isZero();
-    assertThat(json(clean).path("findings").findValuesAsText("code")).containsExactly("FILE-90");
+    assertThat(json(clean).path("findings").findValuesAsString("code")).containsExactly("FILE-90");
     String text =
         Files.readString(desk.file()).replace("over: r0", "ovre: r0").replace("node1,", "nodeX,");
     Files.writeString(desk.file(), text);
     CommandResult said = desk.cairn("check", "--json");
     assertThat(said.exit()).isEqualTo(1);
-    assertThat(json(said).path("findings").findValuesAsText("severity")).contains("error");
+    assertThat(json(said).path("findings").findValuesAsString("severity")).contains("error");
     assertThat(said.err()).contains("Did you mean 'over'?").contains("nothing was done.");
   }
 

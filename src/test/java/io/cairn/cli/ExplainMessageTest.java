@@ -2,8 +2,6 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.Golden;
 import io.cairn.view.explain.MessageHelp;
 import io.cairn.view.terminal.Screen;
@@ -12,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class ExplainMessageTest {
   private final Desk desk;
@@ -74,8 +74,8 @@ class ExplainMessageTest {
   @Test
   void printsJson() throws IOException {
     JsonNode json = new ObjectMapper().readTree(desk.cairn("explain", "DRBD-25", "--json").out());
-    assertThat(json.path("code").asText()).isEqualTo("DRBD-25");
-    assertThat(json.path("title").asText()).isEqualTo("Node has lost its disk");
-    assertThat(json.path("text").asText()).contains("drbdadm attach NAME");
+    assertThat(json.path("code").asString()).isEqualTo("DRBD-25");
+    assertThat(json.path("title").asString()).isEqualTo("Node has lost its disk");
+    assertThat(json.path("text").asString()).contains("drbdadm attach NAME");
   }
 }

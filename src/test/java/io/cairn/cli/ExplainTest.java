@@ -2,8 +2,6 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.Golden;
 import io.cairn.app.InspectCluster;
 import io.cairn.app.session.AllEngines;
@@ -29,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Every layer of every example explained by the file, and some with nodes as they were. */
 @Tag("slow")
@@ -119,7 +119,7 @@ class ExplainTest {
       Explanation told =
           Explanation.of(cluster, layer, InspectCluster.purpose(layer), AllEngines.build());
       JsonNode json = new ObjectMapper().readTree(ExplanationJson.of(told));
-      List<String> commands = json.path("commands").findValuesAsText("command");
+      List<String> commands = json.path("commands").findValuesAsString("command");
       assertThat(commands).hasSizeGreaterThan(3);
       for (String command : commands) {
         String[] words = command.split(" ");

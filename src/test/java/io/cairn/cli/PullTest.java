@@ -24,8 +24,7 @@ final class PullTest extends Checkouts {
     declareFiles();
     apply("ann");
     sh("! grep -r hush nodes ann/cluster.yaml.journal");
-    assertThat(revision(1).path("files").fieldNames())
-        .toIterable()
+    assertThat(revision(1).path("files").propertyNames())
         .containsExactly("conf/site.conf", "wiki/compose.yaml");
 
     sh("touch nodes/node1/dead");

@@ -2,7 +2,6 @@ package io.cairn.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.app.session.Invocation;
 import io.cairn.cli.Desk.CommandResult;
 import io.cairn.shell.Jackson;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The nodes' records of revisions and commands. */
 final class RevisionsTest extends Checkouts {
@@ -28,10 +28,10 @@ final class RevisionsTest extends Checkouts {
     apply("ann");
     apply("ann");
 
-    assertThat(revision(1).path("state").asText()).isEqualTo("begun");
+    assertThat(revision(1).path("state").asString()).isEqualTo("begun");
     assertThat(revision(2).path("selection")).hasToString("[\"mysql\"]");
-    assertThat(revision(3).path("state").asText()).isEqualTo("complete");
-    assertThat(desk.file()).content().isEqualTo(revision(3).path("text").asText());
+    assertThat(revision(3).path("state").asString()).isEqualTo("complete");
+    assertThat(desk.file()).content().isEqualTo(revision(3).path("text").asString());
     assertThat(record("node2", 3)).hasSameTextualContentAs(record("node1", 3));
     assertThat(record("node1", 4)).doesNotExist();
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(record("node1", 3))))
@@ -95,7 +95,7 @@ final class RevisionsTest extends Checkouts {
     CommandResult said = desk.cairn("history", "--json");
     JsonNode json = Jackson.JSON.readTree(said.out());
     assertThat(said.exit()).isEqualTo(2);
-    assertThat(json.findValuesAsText("command"))
+    assertThat(json.findValuesAsString("command"))
         .containsExactly("cairn apply", "cairn move mysql node2");
     assertThat(json.path("unread")).hasToString("[\"node1\"]");
   }

@@ -105,7 +105,7 @@ class CloudFailuresLabTest {
     untilItSays("NODE-01", program, "apply", "--yes");
     assertThat(bed.ask("server show " + other).path("volumes_attached")).isEmpty();
     bed.shell(client + "server delete --wait " + other);
-    assertThat(bed.ask("port show cairn-one-web1").findValuesAsText("ip_address"))
+    assertThat(bed.ask("port show cairn-one-web1").findValuesAsString("ip_address"))
         .contains("10.20.0.4");
     assertThat(bed.ask("subnet show cairn-one").path("dns_nameservers").toString())
         .contains("192.0.2.53");

@@ -2,7 +2,6 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.lab.scenario.Proves;
 import io.cairn.provider.lab.LabPaths;
 import java.io.IOException;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import tools.jackson.databind.JsonNode;
 
 /**
  * From an empty cloud to a file system on two of its machines, by examples/cloud.yaml. The services
@@ -109,7 +109,7 @@ class CloudLabTest {
   /** What the cloud's hypervisor does to the disk of a machine. */
   private void largerDisks(Process grow, Path said, Program inside) throws Exception {
     JsonNode volumes = bed.ask("volume list --long");
-    while (!volumes.findValuesAsText("Size").equals(List.of("3", "3"))) {
+    while (!volumes.findValuesAsString("Size").equals(List.of("3", "3"))) {
       assertThat(grow.waitFor(2, TimeUnit.SECONDS)).as(Files.readString(said)).isFalse();
       volumes = bed.ask("volume list --long");
     }
@@ -123,7 +123,7 @@ class CloudLabTest {
   private Program machines(Process apply, Path said) throws Exception {
     JsonNode volumes = bed.ask("volume list --long");
     while (volumes.size() < NODES.size()
-        || volumes.findValuesAsText("Status").contains("available")) {
+        || volumes.findValuesAsString("Status").contains("available")) {
       assertThat(apply.waitFor(5, TimeUnit.SECONDS)).as(Files.readString(said)).isFalse();
       volumes = bed.ask("volume list --long");
     }
@@ -164,8 +164,8 @@ class CloudLabTest {
 
   private static String id(JsonNode rows, String name) {
     for (JsonNode row : rows) {
-      if (row.path("Name").asText().equals(name)) {
-        return row.path("ID").asText();
+      if (row.path("Name").asString("").equals(name)) {
+        return row.path("ID").asString("");
       }
     }
     throw new AssertionError("no " + name + " in " + rows);
@@ -176,14 +176,14 @@ class CloudLabTest {
   }
 
   private String address(String node) throws IOException {
-    return port(node).path("fixed_ips").path(0).path("ip_address").asText();
+    return port(node).path("fixed_ips").path(0).path("ip_address").asString("");
   }
 
   private String outside(String node) throws IOException {
-    String port = port(node).path("id").asText();
+    String port = port(node).path("id").asString("");
     for (JsonNode row : bed.ask("floating ip list")) {
-      if (row.path("Port").asText().equals(port)) {
-        return row.path("Floating IP Address").asText();
+      if (row.path("Port").asString("").equals(port)) {
+        return row.path("Floating IP Address").asString("");
       }
     }
     throw new AssertionError("no address for the outside of " + node);

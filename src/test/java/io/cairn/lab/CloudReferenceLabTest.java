@@ -2,8 +2,6 @@ package io.cairn.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.lab.scenario.Proves;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The cloud resources of the three reference systems in src/test/resources/cloud. Nothing runs in
@@ -75,7 +75,7 @@ class CloudReferenceLabTest {
 
   private Map<String, JsonNode> byName(String kind) throws IOException {
     Map<String, JsonNode> rows = new HashMap<>();
-    bed.ask(kind + " list --long").forEach(row -> rows.put(row.path("Name").asText(), row));
+    bed.ask(kind + " list --long").forEach(row -> rows.put(row.path("Name").asString(""), row));
     return rows;
   }
 
@@ -86,7 +86,7 @@ class CloudReferenceLabTest {
     build(program);
     JsonNode port = bed.ask("port show cairn-drbd-drbd0:drbd0");
     JsonNode nic = known("drbd", "drbd0").path("nics").path(0);
-    assertThat(nic.path("address").asText()).isEqualTo("172.16.16.4");
+    assertThat(nic.path("address").asString("")).isEqualTo("172.16.16.4");
     assertThat(nic.path("mac")).isEqualTo(port.path("mac_address"));
     assertThat(nic.path("mtu")).isEqualTo(bed.ask("network show cairn-drbd:drbd0").path("mtu"));
     assertThat(bed.ask("subnet show cairn-drbd:drbd0").path("gateway_ip").isNull()).isTrue();
@@ -115,12 +115,12 @@ class CloudReferenceLabTest {
     build(program);
     JsonNode known = known("pacemaker", "drbd1");
     JsonNode server = bed.ask("server show drbd1");
-    assertThat(known.path("disks").path("drbd1").asText())
+    assertThat(known.path("disks").path("drbd1").asString(""))
         .isEqualTo(
             "/dev/disk/by-id/scsi-0QEMU_QEMU_HARDDISK_"
-                + server.path("volumes_attached").findValue("id").asText());
+                + server.path("volumes_attached").findValue("id").asString(""));
     assertThat(known.path("fence").path("server")).isEqualTo(server.path("id"));
-    assertThat(known.path("nics").findValuesAsText("address")).containsExactly("172.16.16.3");
+    assertThat(known.path("nics").findValuesAsString("address")).containsExactly("172.16.16.3");
 
     bed.moveInstance("drbd1", "drbd0");
     Path file = Path.of(program.file());
@@ -143,7 +143,7 @@ class CloudReferenceLabTest {
 
     bed.openstack("admin", "volume type create SSD");
     build(program);
-    assertThat(bed.ask("volume list --long").findValuesAsText("Type"))
+    assertThat(bed.ask("volume list --long").findValuesAsString("Type"))
         .hasSize(4)
         .containsOnly("SSD");
     Map<String, String> management = new HashMap<>();
@@ -153,10 +153,10 @@ class CloudReferenceLabTest {
               JsonNode networks = server.path("Networks");
               assertThat(networks.path("cairn-gluster").toString())
                   .contains("192.168.50.", "203.0.113.");
-              assertThat(server.path("Flavor Name").asText())
+              assertThat(server.path("Flavor Name").asString(""))
                   .isEqualTo(name.startsWith("web") ? "size3" : "size4");
               management.put(
-                  name, networks.path("cairn-gluster:storageManagement").path(0).asText());
+                  name, networks.path("cairn-gluster:storageManagement").path(0).asString(""));
             });
     assertThat(management)
         .isEqualTo(
@@ -169,7 +169,7 @@ class CloudReferenceLabTest {
                 "webHead1", ""));
     assertThat(
             bed.ask("security group rule list cairn-gluster --ingress")
-                .findValuesAsText("Port Range"))
+                .findValuesAsString("Port Range"))
         .contains("22:22", "80:80");
   }
 }

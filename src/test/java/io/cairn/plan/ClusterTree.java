@@ -1,7 +1,5 @@
 package io.cairn.plan;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.app.file.NeighborFiles;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
@@ -19,6 +17,8 @@ import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A cluster file as a tree, for edits that work on any file. */
 record ClusterTree(ObjectNode root) {

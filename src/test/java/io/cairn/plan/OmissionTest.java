@@ -2,7 +2,6 @@ package io.cairn.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.Golden;
 import io.cairn.cli.PlanCasesTest;
 import io.cairn.cluster.ParseResult;
@@ -30,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Each layer and each key of a cluster file is left out, and each layer renamed, under both kinds
@@ -253,8 +253,7 @@ final class OmissionTest {
             new ObjectMapper()
                 .readTree(Files.readString(Path.of("schema/cluster.json")))
                 .path("properties")
-                .fieldNames())
-        .toIterable()
+                .propertyNames())
         .containsExactlyInAnyOrderElementsOf(keys);
   }
 
@@ -264,7 +263,7 @@ final class OmissionTest {
     for (String name : cases()) {
       file(name)
           .root()
-          .findValuesAsText("type")
+          .findValuesAsString("type")
           .forEach(type -> types.add(type.replaceFirst("raid\\d+", "raid") + ".md"));
     }
     assertThat(types).contains(Path.of("docs/layers").toFile().list());

@@ -2,9 +2,6 @@ package io.cairn.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.contract.Engines;
 import io.cairn.contract.fact.BlockDevices;
 import io.cairn.contract.fact.BlockDevices.Device;
@@ -23,6 +20,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The simulated node is held against a real one: the same plan runs on it, and a survey of it reads
@@ -116,11 +116,11 @@ final class AgreementTest {
     List<String> lines = new ArrayList<>();
     for (JsonNode row : json(reply(facts, "lvm:" + kind + "s")).findValue(kind)) {
       // devices without a physical volume: the system's own
-      if (!row.path(kind + "_uuid").asText().isEmpty()) {
+      if (!row.path(kind + "_uuid").asString().isEmpty()) {
         StringBuilder line = new StringBuilder();
         row.properties().stream()
             .filter(p -> !SINCE.contains(p.getKey()))
-            .forEach(p -> line.append(value(p.getKey(), p.getValue().asText())));
+            .forEach(p -> line.append(value(p.getKey(), p.getValue().asString())));
         lines.add(line.toString());
       }
     }
@@ -130,7 +130,7 @@ final class AgreementTest {
   private static JsonNode json(String text) {
     try {
       return new ObjectMapper().readTree(text);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new AssertionError("not JSON: " + text, e);
     }
   }

@@ -2,9 +2,6 @@ package io.cairn.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -26,6 +23,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** One tab of Debian's Chromium, headless, driven by the Chrome DevTools Protocol. */
 final class Chromium implements AutoCloseable {
@@ -96,11 +96,11 @@ final class Chromium implements AutoCloseable {
       session = "";
     }
     String target =
-        call("Target.createTarget", Map.of("url", "about:blank")).path("targetId").asText();
+        call("Target.createTarget", Map.of("url", "about:blank")).path("targetId").asString("");
     session =
         call("Target.attachToTarget", Map.of("targetId", target, "flatten", true))
             .path("sessionId")
-            .asText();
+            .asString("");
     errors.clear();
     call("Log.enable", Map.of());
     call("Runtime.enable", Map.of());
@@ -118,7 +118,7 @@ final class Chromium implements AutoCloseable {
     JsonNode reply =
         call("Runtime.evaluate", Map.of("expression", expression, "returnByValue", true));
     assertThat(reply.has("exceptionDetails")).as("%s: %s", expression, reply).isFalse();
-    return reply.path("result").path("value").asText();
+    return reply.path("result").path("value").asString("");
   }
 
   /** The visible text of the page. */
@@ -165,7 +165,8 @@ final class Chromium implements AutoCloseable {
     Path directory = Files.createDirectories(Path.of("target/screenshots"));
     Files.write(
         directory.resolve(name + ".png"),
-        Base64.getDecoder().decode(call("Page.captureScreenshot", Map.of()).path("data").asText()));
+        Base64.getDecoder()
+            .decode(call("Page.captureScreenshot", Map.of()).path("data").asString("")));
   }
 
   private JsonNode call(String method, Map<String, Object> parameters) {
@@ -206,17 +207,13 @@ final class Chromium implements AutoCloseable {
     }
 
     private void receive(String json) {
-      try {
-        JsonNode message = JSON.readTree(json);
-        Optional.ofNullable(replies.remove(message.path("id").asInt()))
-            .ifPresent(reply -> reply.complete(message));
-        if (message.path("method").asText().equals("Runtime.exceptionThrown")
-            || message.at("/params/entry/level").asText().equals("error")
-            || message.at("/params/type").asText().equals("error")) {
-          errors.add(json);
-        }
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
+      JsonNode message = JSON.readTree(json);
+      Optional.ofNullable(replies.remove(message.path("id").asInt(0)))
+          .ifPresent(reply -> reply.complete(message));
+      if (message.path("method").asString("").equals("Runtime.exceptionThrown")
+          || message.at("/params/entry/level").asString("").equals("error")
+          || message.at("/params/type").asString("").equals("error")) {
+        errors.add(json);
       }
     }
   }

@@ -2,8 +2,6 @@ package io.cairn.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -22,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The manual's scrape configuration, the dashboard and the unit, with the programs that read them.
@@ -66,7 +66,7 @@ class ShippedFilesTest {
         }
         List<String> queries =
             JSON.readTree(Path.of("docs/prometheus/grafana.json").toFile())
-                .findValuesAsText("expr");
+                .findValuesAsString("expr");
         assertThat(queries).hasSizeGreaterThan(10);
         for (String query : queries) {
           assertThat(query(client, address, query.replace("=\"$cluster\"", "=~\".+\"")))

@@ -2,9 +2,6 @@ package io.cairn.app.cloud;
 
 import static io.cairn.shell.Jackson.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.app.port.Reporter;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.DevicePath;
@@ -22,6 +19,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The cloud's last answer about a cluster's instances, for a failover while its API is down. */
 final class CloudInventoryCache {
@@ -64,8 +65,8 @@ final class CloudInventoryCache {
   private static List<InstanceNic> nics(JsonNode kept) {
     List<InstanceNic> nics = new ArrayList<>();
     for (JsonNode nic : kept) {
-      IpAddress address = IpAddress.parse(nic.path("address").asText()).orElseThrow();
-      nics.add(new InstanceNic(address, nic.path("mac").asText(), nic.path("mtu").asInt()));
+      IpAddress address = IpAddress.parse(nic.path("address").asString("")).orElseThrow();
+      nics.add(new InstanceNic(address, nic.path("mac").asString(""), nic.path("mtu").asInt(0)));
     }
     return nics;
   }
@@ -83,13 +84,13 @@ final class CloudInventoryCache {
     return kept.has("url")
         ? Optional.of(
             new Fence(
-                kept.path("url").asText(),
-                kept.path("user").asText(),
+                kept.path("url").asString(""),
+                kept.path("user").asString(""),
                 new Fence.Protocol.OpenStack(
-                    kept.path("project").asText(),
-                    kept.path("domain").asText(),
-                    kept.path("userDomain").asText(),
-                    kept.path("server").asText())))
+                    kept.path("project").asString(""),
+                    kept.path("domain").asString(""),
+                    kept.path("userDomain").asString(""),
+                    kept.path("server").asString(""))))
         : Optional.empty();
   }
 
@@ -102,18 +103,19 @@ final class CloudInventoryCache {
         each.getValue()
             .path("disks")
             .properties()
-            .forEach(disk -> disks.put(disk.getKey(), new DevicePath(disk.getValue().asText())));
+            .forEach(
+                disk -> disks.put(disk.getKey(), new DevicePath(disk.getValue().asString(""))));
         made.put(
             new NodeName(each.getKey()),
             new ProvisionedNode(
-                each.getValue().path("login").asText(),
-                IpAddress.parse(each.getValue().path("address").asText()).orElseThrow(),
+                each.getValue().path("login").asString(""),
+                IpAddress.parse(each.getValue().path("address").asString("")).orElseThrow(),
                 disks,
                 Optional.of(each.getValue().path("fence")).flatMap(CloudInventoryCache::fence),
                 nics(each.getValue().path("nics"))));
       }
       return made.isEmpty() ? Optional.empty() : Optional.of(made);
-    } catch (IOException _) {
+    } catch (JacksonException _) {
       return Optional.empty();
     }
   }

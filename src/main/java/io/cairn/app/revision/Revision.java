@@ -2,9 +2,6 @@ package io.cairn.app.revision;
 
 import static io.cairn.shell.Jackson.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.shell.Printable;
 import io.cairn.view.EventsView;
 import io.cairn.view.format.Json;
@@ -16,6 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One apply of a cluster file, as the nodes keep it.
@@ -91,24 +91,24 @@ public record Revision(
         files.put(
             file.getKey(),
             new Inputs.Input(
-                file.getValue().path("digest").asText(),
-                Optional.ofNullable(file.getValue().path("text").textValue())));
+                file.getValue().path("digest").asString(""),
+                Optional.ofNullable(file.getValue().path("text").stringValue(null))));
       }
       List<String> selection = new ArrayList<>();
-      json.path("selection").forEach(name -> selection.add(name.asText()));
+      json.path("selection").forEach(name -> selection.add(name.asString("")));
       return Optional.of(
           new Revision(
-              json.path("number").asInt(),
-              json.path("parent").asText(),
-              json.path("cluster").asText(),
-              new Inputs(json.path("text").asText(), files),
-              json.path("stale").asText().equals("refuse"),
-              json.path("author").asText(),
-              Instant.parse(json.path("time").asText()),
-              json.path("generation").asInt(),
+              json.path("number").asInt(0),
+              json.path("parent").asString(""),
+              json.path("cluster").asString(""),
+              new Inputs(json.path("text").asString(""), files),
+              json.path("stale").asString("").equals("refuse"),
+              json.path("author").asString(""),
+              Instant.parse(json.path("time").asString("")),
+              json.path("generation").asInt(0),
               selection,
-              json.path("state").asText().equals("complete")));
-    } catch (JsonProcessingException | DateTimeException _) {
+              json.path("state").asString("").equals("complete")));
+    } catch (JacksonException | DateTimeException _) {
       return Optional.empty();
     }
   }

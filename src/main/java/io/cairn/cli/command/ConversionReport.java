@@ -1,6 +1,5 @@
 package io.cairn.cli.command;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.app.Conversion;
 import io.cairn.cli.option.FileOption;
 import io.cairn.cli.terminal.Terminal;
@@ -9,6 +8,7 @@ import io.cairn.view.FindingJson;
 import io.cairn.view.FindingText;
 import io.cairn.view.format.Json;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The output of {@code adopt} and {@code import}. */
 record ConversionReport(Conversion conversion, FileOption option) {

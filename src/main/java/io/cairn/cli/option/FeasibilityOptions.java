@@ -29,7 +29,7 @@ public final class FeasibilityOptions {
   }
 
   private int print(MovePreview answer) {
-    switch (answer) {
+    return switch (answer) {
       case MovePreview.Possible(var cluster, var base, var to, var grounds, var plan) -> {
         if (json) {
           System.out.print(
@@ -38,14 +38,14 @@ public final class FeasibilityOptions {
           grounds.forEach(ground -> System.out.println("  - " + ground));
           System.out.print(PlanText.of(plan, cluster, Terminal.screen()));
         }
-        return ExitCode.CHANGES;
+        yield ExitCode.CHANGES;
       }
       case MovePreview.AlreadyThere there -> {
         System.out.print(
             json
                 ? FeasibilityJson.there(there.cluster(), there.base(), there.node())
                 : there.text() + "\n");
-        return ExitCode.OK;
+        yield ExitCode.OK;
       }
       case MovePreview.Impossible(var cluster, var why, var correction) -> {
         if (json) {
@@ -53,6 +53,6 @@ public final class FeasibilityOptions {
         }
         throw UserException.refused(why, correction);
       }
-    }
+    };
   }
 }

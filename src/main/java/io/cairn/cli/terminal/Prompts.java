@@ -17,7 +17,8 @@ public final class Prompts implements AutoCloseable {
 
   public Prompts() {
     try {
-      terminal = TerminalBuilder.builder().system(true).build();
+      // JLine would query the terminal about grapheme clusters, and wait for its answer
+      terminal = TerminalBuilder.builder().system(true).graphemeCluster(false).build();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

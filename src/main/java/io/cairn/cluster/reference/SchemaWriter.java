@@ -2,9 +2,6 @@ package io.cairn.cluster.reference;
 
 import static io.cairn.shell.Jackson.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import io.cairn.cluster.grammar.Form;
 import io.cairn.cluster.grammar.Grammar;
 import io.cairn.cluster.grammar.Key;
@@ -20,6 +17,8 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
 
 /**
  * The JSON Schema (draft 2020-12) of the cluster file, for editors. It validates each key and value
@@ -33,11 +32,7 @@ public final class SchemaWriter {
     DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
     DefaultPrettyPrinter printer =
         new DefaultPrettyPrinter().withObjectIndenter(indenter).withArrayIndenter(indenter);
-    try {
-      return JSON.writer(printer).writeValueAsString(schema()) + "\n";
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("This is a bug in Cairn: the schema is not JSON", e);
-    }
+    return JSON.writer().with(printer).writeValueAsString(schema()) + "\n";
   }
 
   private static Map<String, Object> schema() {

@@ -2,8 +2,6 @@ package io.cairn.engine.backup;
 
 import static io.cairn.shell.Jackson.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.contract.Context;
 import io.cairn.contract.StoredBackup;
 import io.cairn.contract.step.Command;
@@ -33,6 +31,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** The backup and restore operations that a user requests, as opposed to those of the timers. */
 public final class BackupOperations {
@@ -312,10 +312,10 @@ public final class BackupOperations {
   }
 
   private static boolean isComplete(JsonNode snapshot, Set<String> markers) {
-    String pattern = snapshot.path("excludes").path(0).asText();
+    String pattern = snapshot.path("excludes").path(0).asString("");
     return pattern.startsWith(RUN)
         ? markers.contains("_complete:" + pattern.substring(RUN.length()))
-        : !markers.contains("_incomplete:" + snapshot.path("short_id").asText());
+        : !markers.contains("_incomplete:" + snapshot.path("short_id").asString(""));
   }
 
   /** Parses the output of {@link #LIST}, oldest first; empty if the text is no such list. */
@@ -324,22 +324,23 @@ public final class BackupOperations {
       List<StoredBackup> copies = new ArrayList<>();
       JsonNode snapshots = JSON.readTree(text);
       Set<String> firstTags = new HashSet<>();
-      snapshots.forEach(each -> firstTags.add(each.path("tags").path(0).asText()));
+      snapshots.forEach(each -> firstTags.add(each.path("tags").path(0).asString("")));
       for (JsonNode each : snapshots) {
-        String layer = each.path("tags").path(0).asText();
+        String layer = each.path("tags").path(0).asString("");
         if (LayerName.isValid(layer)) {
           copies.add(
               new StoredBackup(
                   new LayerName(layer),
-                  each.path("short_id").asText(),
-                  Instant.parse(each.path("time").asText()),
-                  Optional.of(each.path("tags").path(1).asText()).filter(node -> !node.isEmpty()),
+                  each.path("short_id").asString(""),
+                  Instant.parse(each.path("time").asString("")),
+                  Optional.of(each.path("tags").path(1).asString(""))
+                      .filter(node -> !node.isEmpty()),
                   isComplete(each, firstTags)));
         }
       }
       copies.sort(Comparator.comparing(StoredBackup::begun));
       return Optional.of(List.copyOf(copies));
-    } catch (JsonProcessingException | DateTimeParseException _) {
+    } catch (JacksonException | DateTimeParseException _) {
       return Optional.empty();
     }
   }

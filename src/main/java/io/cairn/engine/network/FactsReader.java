@@ -2,9 +2,6 @@ package io.cairn.engine.network;
 
 import static io.cairn.shell.Jackson.JSON;
 
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.contract.fact.NodeFacts;
 import io.cairn.contract.fact.Seen;
 import io.cairn.engine.network.change.ForwardRules;
@@ -19,6 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.databind.JsonNode;
 
 /** The parser for the replies of {@link NetworkProbes}. */
 final class FactsReader {
@@ -52,7 +52,7 @@ final class FactsReader {
               failed(text(facts, NetworkProbes.MANAGERS)),
               ForwardRules.parse(text(facts, NetworkProbes.MANAGERS)),
               pending(text(facts, NetworkProbes.PENDING))));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return new Seen.Unknown<>("the output of ip is not JSON: " + e.getOriginalMessage());
     }
   }
@@ -61,18 +61,18 @@ final class FactsReader {
     return facts.reply(probe).map(Reply::out).orElse("");
   }
 
-  private static JsonNode json(NodeFacts facts, String probe) throws JsonProcessingException {
+  private static JsonNode json(NodeFacts facts, String probe) {
     return JSON.readTree(text(facts, probe));
   }
 
-  private static List<Link> links(JsonNode json) throws JsonProcessingException {
+  private static List<Link> links(JsonNode json) {
     List<Link> links = new ArrayList<>();
     for (JsonNode link : json) {
       links.add(link(link));
     }
     if (links.isEmpty()) {
       // a valid reply lists at least lo
-      throw new JsonParseException(null, "no interface listed");
+      throw new StreamReadException("no interface listed");
     }
     return links;
   }
@@ -80,22 +80,22 @@ final class FactsReader {
   private static Link link(JsonNode json) {
     List<Subnet> addresses = new ArrayList<>();
     for (JsonNode address : json.path("addr_info")) {
-      if (address.path("scope").asText().equals("global")) {
-        Subnet.parse(address.path("local").asText() + "/" + address.path("prefixlen").asInt())
+      if (address.path("scope").asString("").equals("global")) {
+        Subnet.parse(address.path("local").asString("") + "/" + address.path("prefixlen").asInt(0))
             .ifPresent(addresses::add);
       }
     }
     return new Link(
-        json.path("ifname").asText(),
-        json.path("ifindex").asInt(),
-        json.path("linkinfo").path("info_kind").asText(),
-        Optional.of(json.path("master").asText()).filter(name -> !name.isEmpty()),
-        Optional.of(json.path("link").asText()).filter(name -> !name.isEmpty()),
+        json.path("ifname").asString(""),
+        json.path("ifindex").asInt(0),
+        json.path("linkinfo").path("info_kind").asString(""),
+        Optional.of(json.path("master").asString("")).filter(name -> !name.isEmpty()),
+        Optional.of(json.path("link").asString("")).filter(name -> !name.isEmpty()),
         hasFlag(json, "UP") ? Link.State.UP : Link.State.DOWN,
-        json.path("address").asText(),
+        json.path("address").asString(""),
         // printed only if it differs (iproute2, ip/ipaddress.c, IFLA_PERM_ADDRESS)
-        json.path("permaddr").asText(json.path("address").asText()),
-        json.path("mtu").asInt(),
+        json.path("permaddr").asString(json.path("address").asString("")),
+        json.path("mtu").asInt(0),
         addresses,
         bonding(json));
   }
@@ -104,16 +104,16 @@ final class FactsReader {
   static List<IpAddress> leased(NodeFacts facts) {
     try {
       return json(facts, NetworkProbes.LINKS).findParents("dynamic").stream()
-          .flatMap(address -> IpAddress.parse(address.path("local").asText()).stream())
+          .flatMap(address -> IpAddress.parse(address.path("local").asString("")).stream())
           .toList();
-    } catch (JsonProcessingException _) {
+    } catch (JacksonException _) {
       return List.of();
     }
   }
 
   private static boolean hasFlag(JsonNode link, String wanted) {
     for (JsonNode flag : link.path("flags")) {
-      if (flag.asText().equals(wanted)) {
+      if (flag.asString("").equals(wanted)) {
         return true;
       }
     }
@@ -123,13 +123,13 @@ final class FactsReader {
   // the names of iproute2 6.15, ip/iplink_bond.c and ip/iplink_bond_slave.c
   private static Link.Bonding bonding(JsonNode link) {
     JsonNode info = link.path("linkinfo");
-    if (info.path("info_kind").asText().equals("bond")) {
+    if (info.path("info_kind").asString("").equals("bond")) {
       JsonNode bond = info.path("info_data");
       return new Link.Bonding(
-          bond.path("mode").asText(),
-          Math.max(bond.path("miimon").asInt(), bond.path("arp_interval").asInt()),
+          bond.path("mode").asString(""),
+          Math.max(bond.path("miimon").asInt(0), bond.path("arp_interval").asInt(0)),
           false,
-          bond.path("ad_info").path("aggregator").asInt(),
+          bond.path("ad_info").path("aggregator").asInt(0),
           0);
     }
     JsonNode member = info.path("info_slave_data");
@@ -137,20 +137,21 @@ final class FactsReader {
         "",
         0,
         // without a link monitor, mii_status stays UP
-        member.path("mii_status").asText().equals("UP")
+        member.path("mii_status").asString("").equals("UP")
             && hasFlag(link, "UP")
             && !hasFlag(link, "NO-CARRIER"),
-        member.path("ad_aggregator_id").asInt(),
-        member.path("ad_actor_oper_port_state").asInt());
+        member.path("ad_aggregator_id").asInt(0),
+        member.path("ad_actor_oper_port_state").asInt(0));
   }
 
   private static List<NetworkFacts.Route> routes(JsonNode json) {
     List<NetworkFacts.Route> routes = new ArrayList<>();
     for (JsonNode route : json) {
-      IpAddress.parse(route.path("gateway").asText())
-          .filter(_ -> route.path("table").asText("main").equals("main"))
+      IpAddress.parse(route.path("gateway").asString(""))
+          .filter(_ -> route.path("table").asString("main").equals("main"))
           .ifPresent(
-              gateway -> routes.add(new NetworkFacts.Route(gateway, route.path("dev").asText())));
+              gateway ->
+                  routes.add(new NetworkFacts.Route(gateway, route.path("dev").asString(""))));
     }
     return routes;
   }

@@ -2,8 +2,6 @@ package io.cairn.engine.notify;
 
 import static io.cairn.shell.Jackson.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.contract.ClusterEvent;
 import io.cairn.contract.fact.Probe;
 import io.cairn.graph.Cluster;
@@ -14,6 +12,8 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** The scripts behind {@code cairn notify} and {@code cairn events}, and their parsers. */
 public final class NotifyOperations {
@@ -86,12 +86,12 @@ public final class NotifyOperations {
               text(json, "title"),
               text(json, "message"),
               Optional.of(text(json, "command")).filter(command -> !command.isEmpty())));
-    } catch (JsonProcessingException | DateTimeParseException _) {
+    } catch (JacksonException | DateTimeParseException _) {
       return Optional.empty();
     }
   }
 
   private static String text(JsonNode json, String field) {
-    return Printable.line(json.path(field).asText());
+    return Printable.line(json.path(field).asString(""));
   }
 }

@@ -25,6 +25,7 @@ record DrbdSection(List<String> head, List<List<String>> lines, List<DrbdSection
   }
 
   /** A whole file, as a section without a head. */
+  @SuppressWarnings("JdkObsolete") // hitEnd() tells that find() has reached the end of the file
   static DrbdSection parse(String text) {
     DrbdSection file = new DrbdSection(List.of());
     Matcher token = TOKEN.matcher(text.replace("\ufeff", ""));

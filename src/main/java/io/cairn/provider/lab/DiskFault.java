@@ -1,6 +1,5 @@
 package io.cairn.provider.lab;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.graph.unit.Size;
 import io.cairn.provider.lab.local.LabFailure;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The fault injection that breaks, heals and replaces the disks of a running node, beneath the
@@ -179,8 +179,8 @@ record DiskFault(LabDirectory.NodeDirectory node) {
 
   private static long size(Qmp qmp, String disk) {
     for (JsonNode block : qmp.execute("query-named-block-nodes", Map.of("flat", true))) {
-      if (block.path("node-name").asText().equals("disk-" + disk)) {
-        return block.path("image").path("virtual-size").asLong();
+      if (block.path("node-name").asString("").equals("disk-" + disk)) {
+        return block.path("image").path("virtual-size").asLong(0);
       }
     }
     throw new LabFailure("QEMU has no disk " + disk + ". This is a bug in the lab.");

@@ -1,6 +1,5 @@
 package io.cairn.provider.lab;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.provider.lab.local.LabFailure;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -8,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The saving of a paused VM's state to a file, and its loading (QEMU, docs/devel/migration.rst).
@@ -41,7 +41,8 @@ final class Migration {
     keep(qmp, memory);
     qmp.execute("migrate-incoming", Map.of("uri", "exec:cat " + quoted(file)));
     await(
-        () -> !qmp.execute("query-status", Map.of()).path("status").asText().equals("inmigrate"),
+        () ->
+            !qmp.execute("query-status", Map.of()).path("status").asString("").equals("inmigrate"),
         "load " + file);
   }
 
@@ -57,7 +58,7 @@ final class Migration {
 
   private static boolean isSaved(Qmp qmp) {
     JsonNode answer = qmp.execute("query-migrate", Map.of());
-    String status = answer.path("status").asText();
+    String status = answer.path("status").asString("");
     if (status.equals("failed")) {
       throw new LabFailure("QEMU could not save a node: " + answer);
     }

@@ -2,9 +2,9 @@ package io.cairn.provider.lab;
 
 import static io.cairn.shell.Jackson.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.provider.lab.local.LabFailure;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** The JSON of QEMU's control socket and newer options, and of the lab's own output. */
 final class QemuJson {
@@ -13,27 +13,19 @@ final class QemuJson {
 
   /** Serializes maps, lists, strings and numbers as one line of JSON. */
   static String write(Object value) {
-    try {
-      return JSON.writeValueAsString(value);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("no JSON of " + value + ". This is a bug in the lab.", e);
-    }
+    return JSON.writeValueAsString(value);
   }
 
   /** Serializes the value as indented JSON, with a final newline. */
   static String indented(Object value) {
-    try {
-      return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(value) + "\n";
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("no JSON of " + value + ". This is a bug in the lab.", e);
-    }
+    return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(value) + "\n";
   }
 
   /** Parses one line of JSON. */
   static JsonNode read(String line) {
     try {
       return JSON.readTree(line);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new LabFailure("QEMU sent invalid JSON: " + line, e);
     }
   }

@@ -1,6 +1,5 @@
 package io.cairn.provider.lab;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.provider.lab.local.LabFailure;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** A connection to a running QEMU's control socket (QEMU Machine Protocol). */
 final class Qmp implements AutoCloseable {
@@ -55,7 +55,7 @@ final class Qmp implements AutoCloseable {
         }
         if (answer.has("error")) {
           throw new LabFailure(
-              "QEMU refused " + command + ": " + answer.path("error").path("desc").asText());
+              "QEMU refused " + command + ": " + answer.path("error").path("desc").asString(""));
         }
       }
     } catch (IOException e) {
@@ -68,7 +68,7 @@ final class Qmp implements AutoCloseable {
     try {
       while (true) {
         JsonNode said = QemuJson.read(readLine());
-        if (said.path("event").asText().equals(name)) {
+        if (said.path("event").asString("").equals(name)) {
           return said.path("data");
         }
       }

@@ -43,7 +43,7 @@ record ResetLine(LabDirectory directory, NodePower power, NodeName node) {
     String reason;
     try (Qmp qmp = Qmp.connect(directory.events(node))) {
       qemu = power.qemu(node);
-      reason = qmp.awaitEvent("SHUTDOWN").path("reason").asText();
+      reason = qmp.awaitEvent("SHUTDOWN").path("reason").asString("");
     } catch (LabFailure _) {
       // the node is off, or has just been powered off
       return;

@@ -1,8 +1,8 @@
 package io.cairn.provider.openstack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.graph.node.Fence;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The OpenStack account with which the instances fence each other. fence_openstack(8) accepts only
@@ -20,25 +20,25 @@ record Account(String url, String project, String domain, String userDomain) {
 
   static Account ask(Client client) {
     JsonNode said = client.ask(List.of("configuration", "show"));
-    String project = said.path("auth.project_name").asText("");
-    String id = said.path("auth.project_domain_id").asText("");
+    String project = said.path("auth.project_name").asString("");
+    String id = said.path("auth.project_domain_id").asString("");
     if (project.isEmpty()) {
       String own = client.run(List.of("token", "issue", "-f", "value", "-c", "project_id")).strip();
       JsonNode shown = client.ask(List.of("project", "show", own));
-      project = shown.path("name").asText("");
-      id = shown.path("domain_id").asText("");
+      project = shown.path("name").asString("");
+      id = shown.path("domain_id").asString("");
     }
     String domain = name(said, "project_domain_name", id);
-    String userId = said.path("auth.user_domain_id").asText(id);
+    String userId = said.path("auth.user_domain_id").asString(id);
     return new Account(
-        said.path("auth.auth_url").asText(""),
+        said.path("auth.auth_url").asString(""),
         project,
         domain,
         name(said, "user_domain_name", userId));
   }
 
   private static String name(JsonNode said, String key, String id) {
-    String name = said.path("auth." + key).asText("");
+    String name = said.path("auth." + key).asString("");
     if (name.isEmpty() && !id.isEmpty() && !id.equals(FIRST_ID)) {
       throw new CloudFailure(
           "the instances need the name of the domain %s to fence each other. Write it into"

@@ -1,7 +1,5 @@
 package io.cairn.provider.openstack;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.cairn.graph.node.Node;
 import io.cairn.graph.node.Provider;
 import io.cairn.graph.node.VolumeSpec;
@@ -11,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * The image and flavors of the instances that do not exist yet.
@@ -68,7 +68,7 @@ record BootSource(Provider.OpenStack cloud, JsonNode image, Map<String, JsonNode
 
   /** Glance has min_disk in GiB, and the sizes in bytes. */
   private long leastGibibytes() {
-    long bytes = Math.max(image.path("size").asLong(), image.path("virtual_size").asLong());
-    return Math.max(image.path("min_disk").asLong(), Math.ceilDiv(bytes, Volumes.GIB));
+    long bytes = Math.max(image.path("size").asLong(0), image.path("virtual_size").asLong(0));
+    return Math.max(image.path("min_disk").asLong(0), Math.ceilDiv(bytes, Volumes.GIB));
   }
 }

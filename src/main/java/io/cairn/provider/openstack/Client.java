@@ -2,8 +2,6 @@ package io.cairn.provider.openstack;
 
 import static io.cairn.shell.Jackson.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.shell.Shell;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -18,6 +16,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The openstack(1) command-line client.
@@ -141,7 +141,7 @@ record Client(String cloud) {
     whole.addAll(List.of("-f", "json"));
     try {
       return JSON.readTree(run(whole));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new CloudFailure("openstack(1) printed invalid JSON: " + e.getOriginalMessage(), e);
     }
   }

@@ -1,8 +1,8 @@
 package io.cairn.provider.openstack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.provider.openstack.CloudFacts.Kind;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** The lookup of declared flavors and volume types in the cloud's lists. */
 final class CloudCatalog {
@@ -37,7 +37,7 @@ final class CloudCatalog {
     if (matches(type, known).isEmpty()) {
       throw new CloudFailure(
           "the cloud has no volume type %s. Its types are: %s. Nothing was changed."
-              .formatted(type, String.join(", ", known.findValuesAsText("Name"))));
+              .formatted(type, String.join(", ", known.findValuesAsString("Name"))));
     }
   }
 

@@ -1,6 +1,5 @@
 package io.cairn.provider.openstack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.net.Subnet;
 import io.cairn.provider.openstack.CloudStep.Until;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.StreamSupport;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The cluster's resources in the cloud, as openstack(1) lists them.
@@ -156,7 +156,7 @@ record CloudFacts(
   }
 
   static String text(JsonNode row, String column) {
-    return row.path(column).asText("");
+    return row.path(column).asString("");
   }
 
   Optional<JsonNode> row(Kind kind, String name) {
@@ -175,7 +175,7 @@ record CloudFacts(
   Optional<String> address(String port) {
     return row(Kind.PORT, port)
         .flatMap(row -> each(row.path("Fixed IP Addresses")).stream().findFirst())
-        .map(fixed -> fixed.path("ip_address").asText());
+        .map(fixed -> fixed.path("ip_address").asString(""));
   }
 
   /** Whether an instance has the port; Nova sets the owner to compute:ZONE. */
@@ -229,7 +229,7 @@ record CloudFacts(
   boolean admitsMembers(String group, String ethertype) {
     return rules.stream()
         .filter(rule -> text(rule, "Direction").equals("ingress"))
-        .filter(rule -> rule.path("Ethertype").asText("IPv4").equals(ethertype))
+        .filter(rule -> rule.path("Ethertype").asString("IPv4").equals(ethertype))
         .anyMatch(rule -> text(rule, "Remote Security Group").equals(group));
   }
 
@@ -277,7 +277,7 @@ record CloudFacts(
     }
     return row(Kind.VOLUME, volume).stream()
         .flatMap(row -> each(row.path("Attached to")).stream())
-        .anyMatch(attached -> attached.path("server_id").asText().equals(id));
+        .anyMatch(attached -> attached.path("server_id").asString("").equals(id));
   }
 
   static List<JsonNode> each(JsonNode array) {

@@ -1,6 +1,5 @@
 package io.cairn.provider.openstack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.NodeName;
 import io.cairn.graph.node.Node;
@@ -10,6 +9,7 @@ import io.cairn.provider.openstack.CloudStep.Until;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** The planner for the cloud resources that the cluster file declares. */
 record CloudPlanner(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts, Client client) {

@@ -1,8 +1,8 @@
 package io.cairn.provider.openstack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.graph.name.DevicePath;
 import io.cairn.graph.node.InstanceSpec;
+import tools.jackson.databind.JsonNode;
 
 /** The bus of an instance's volumes, which decides their names in /dev/disk/by-id. */
 enum DiskBus {
@@ -20,7 +20,7 @@ enum DiskBus {
    * CloudFailure} for an unsupported one.
    */
   static DiskBus ofImage(JsonNode image) {
-    String bus = image.path("properties").path("hw_disk_bus").asText("virtio");
+    String bus = image.path("properties").path("hw_disk_bus").asString("virtio");
     return switch (bus) {
       case "virtio" -> VIRTIO;
       case "scsi" -> SCSI;
@@ -33,7 +33,7 @@ enum DiskBus {
 
   /** The bus of an instance in {@code server list --long}. */
   static DiskBus ofInstance(JsonNode server) {
-    return server.path("Properties").path(PROPERTY).asText().equals("scsi") ? SCSI : VIRTIO;
+    return server.path("Properties").path(PROPERTY).asString("").equals("scsi") ? SCSI : VIRTIO;
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.cairn.provider.openstack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.ExistingLayer;
@@ -17,6 +16,7 @@ import io.cairn.graph.name.LayerName;
 import io.cairn.graph.net.IpAddress;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An address of a layer, which moves with the layer between instances.

@@ -1,6 +1,5 @@
 package io.cairn.provider.openstack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The planner for the networks, subnets and the router.
@@ -186,7 +186,7 @@ record Networks(Cluster cluster, Provider.OpenStack cloud, CloudFacts facts) {
 
   private static Stream<IpAddress> addresses(JsonNode array) {
     return CloudFacts.each(array).stream()
-        .flatMap(address -> IpAddress.parse(address.asText()).stream());
+        .flatMap(address -> IpAddress.parse(address.asString("")).stream());
   }
 
   private List<CloudStep> router(String external) {

@@ -1,6 +1,5 @@
 package io.cairn.provider.openstack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.diagnostic.Finding;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.DevicePath;
@@ -23,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The cluster's instances in the cloud that its file names, at one point in time. */
 public final class OpenStackCloud {

@@ -1,6 +1,7 @@
 package io.cairn.provider.openstack;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static java.util.Objects.requireNonNull;
+
 import io.cairn.provider.openstack.CloudFacts.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The quota of a project, and its usage.
@@ -53,8 +55,8 @@ record ProjectQuota(Map<String, Long> limits, Map<String, Long> used) {
                           .toList()));
     }
     Map<String, JsonNode> said = client.askAll(questions);
-    JsonNode limits = said.remove("limits");
-    return of(limits, said.remove("used"), said);
+    JsonNode limits = requireNonNull(said.remove("limits"));
+    return of(limits, requireNonNull(said.remove("used")), said);
   }
 
   /**
@@ -80,13 +82,13 @@ record ProjectQuota(Map<String, Long> limits, Map<String, Long> used) {
         List<JsonNode> columns = new ArrayList<>();
         row.forEach(columns::add);
         if (columns.size() > 1 && columns.get(1).isNumber()) {
-          numbers.put(plain(columns.getFirst().asText()), columns.get(1).asLong());
+          numbers.put(plain(columns.getFirst().asString("")), columns.get(1).asLong(0));
         }
       }
     } else {
       said.properties().stream()
           .filter(each -> each.getValue().isNumber())
-          .forEach(each -> numbers.put(plain(each.getKey()), each.getValue().asLong()));
+          .forEach(each -> numbers.put(plain(each.getKey()), each.getValue().asLong(0)));
     }
     return numbers;
   }

@@ -1,11 +1,11 @@
 package io.cairn.provider.openstack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.provider.openstack.CloudFacts.Kind;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The quota that some steps would use.
@@ -32,8 +32,8 @@ record QuotaDemand(SequencedMap<String, Long> all) {
       }
       if (step.makes(Kind.SERVER)) {
         JsonNode flavor = flavors.apply(step.option("--flavor"));
-        all.merge("cores", flavor.path("vcpus").asLong(), Long::sum);
-        all.merge("ram", flavor.path("ram").asLong(), Long::sum);
+        all.merge("cores", flavor.path("vcpus").asLong(0), Long::sum);
+        all.merge("ram", flavor.path("ram").asLong(0), Long::sum);
       }
     }
     if (larger > 0) {

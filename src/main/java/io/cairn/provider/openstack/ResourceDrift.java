@@ -1,7 +1,5 @@
 package io.cairn.provider.openstack;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.cairn.diagnostic.Code;
 import io.cairn.diagnostic.Finding;
 import io.cairn.diagnostic.Location;
@@ -17,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * The declared settings that existing resources do not have, and that Cairn does not change: that
@@ -143,7 +143,7 @@ record ResourceDrift(
       return Stream.empty();
     }
     Object mtu =
-        network.isPrimary() ? lookup(Lookup.PRIMARY).path("mtu").asText("") : facts.mtu(name);
+        network.isPrimary() ? lookup(Lookup.PRIMARY).path("mtu").asString("") : facts.mtu(name);
     Stream<Difference> mtus =
         network.declared().flatMap(Network::mtu).stream()
             .flatMap(bytes -> Difference.of(name, "mtu", bytes, mtu));
@@ -187,7 +187,7 @@ record ResourceDrift(
   private Stream<Difference> server(Node node, JsonNode row) {
     String name = node.name().text();
     // the column's name depends on the compute API's microversion
-    String flavor = row.path("Flavor Name").asText(CloudFacts.text(row, "Flavor"));
+    String flavor = row.path("Flavor Name").asString(CloudFacts.text(row, "Flavor"));
     boolean hasFlavor =
         List.of(flavor, CloudFacts.text(row, "Flavor ID")).contains(cloud.flavorOf(node));
     return Stream.of(

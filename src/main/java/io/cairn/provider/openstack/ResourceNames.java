@@ -1,6 +1,5 @@
 package io.cairn.provider.openstack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NetworkName;
@@ -9,6 +8,7 @@ import io.cairn.graph.net.IpAddress;
 import io.cairn.provider.openstack.CloudFacts.Kind;
 import java.util.Collection;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** The names of the cluster's cloud resources, by which they are found again. */
 record ResourceNames(Cluster cluster) {
@@ -92,7 +92,8 @@ record ResourceNames(Cluster cluster) {
    */
   boolean isOwn(Kind kind, JsonNode row) {
     String name = CloudFacts.text(row, "Name");
-    boolean isMarked = row.path("Properties").path("cairn").asText().equals(cluster.name().text());
+    boolean isMarked =
+        row.path("Properties").path("cairn").asString("").equals(cluster.name().text());
     return switch (kind) {
       case NETWORK, SUBNET -> name.equals(all()) || isSecondary(name);
       case KEY, ROUTER, SECURITY_GROUP, SERVER_GROUP -> name.equals(all());

@@ -1,6 +1,5 @@
 package io.cairn.provider.openstack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.graph.Application;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.Export;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The planner for the security group and its rules. */
 record SecurityGroupRules(Cluster cluster, CloudFacts facts) {

@@ -24,7 +24,7 @@ record Volumes(Cluster cluster, CloudFacts facts) {
               String name = new ResourceNames(cluster).volume(node.name(), disk);
               long wanted = gibibytes(volume.size());
               long has =
-                  facts.row(Kind.VOLUME, name).map(row -> row.path("Size").asLong()).orElse(0L);
+                  facts.row(Kind.VOLUME, name).map(row -> row.path("Size").asLong(0)).orElse(0L);
               if (has == 0) {
                 steps.add(create(name, volume, disk + " on " + node.name(), List.of()));
               } else if (has < wanted) {
@@ -101,7 +101,7 @@ record Volumes(Cluster cluster, CloudFacts facts) {
                 String name = new ResourceNames(cluster).volume(node.name(), disk);
                 facts
                     .row(Kind.VOLUME, name)
-                    .map(row -> row.path("Size").asLong())
+                    .map(row -> row.path("Size").asLong(0))
                     .filter(has -> has > gibibytes(volume.size()))
                     .ifPresent(
                         has -> larger.add("%s of %s has %d GiB".formatted(disk, node.name(), has)));
@@ -119,7 +119,7 @@ record Volumes(Cluster cluster, CloudFacts facts) {
         growth +=
             facts
                 .row(Kind.VOLUME, new ResourceNames(cluster).volume(node.name(), disk.getKey()))
-                .map(row -> Math.max(0, wanted - row.path("Size").asLong()))
+                .map(row -> Math.max(0, wanted - row.path("Size").asLong(0)))
                 .orElse(0L);
       }
     }

@@ -1,12 +1,12 @@
 package io.cairn.view.drill;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.drill.DrillResult;
 import io.cairn.graph.name.ClusterName;
 import io.cairn.view.format.Json;
 import java.time.Duration;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The JSON report of drills. */
 public final class DrillJson {

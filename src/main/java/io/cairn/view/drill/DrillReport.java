@@ -2,8 +2,6 @@ package io.cairn.view.drill;
 
 import static io.cairn.shell.Jackson.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.drill.Failure;
 import io.cairn.view.terminal.Prose;
 import java.time.Duration;
@@ -14,6 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A report that {@link DrillJson} has written.
@@ -55,10 +55,10 @@ public record DrillReport(
           : Optional.of(
               new DrillReport(
                   name,
-                  json.path("cluster").asText(),
-                  lab.isBoolean() ? Optional.of(lab.asBoolean()) : Optional.empty(),
+                  json.path("cluster").asString(""),
+                  lab.isBoolean() ? Optional.of(lab.asBoolean(false)) : Optional.empty(),
                   drills));
-    } catch (JsonProcessingException | DateTimeParseException _) {
+    } catch (JacksonException | DateTimeParseException _) {
       return Optional.empty();
     }
   }
@@ -69,30 +69,31 @@ public record DrillReport(
   }
 
   private static Entry entry(JsonNode drill) {
-    String failure = drill.path("failure").asText();
+    String failure = drill.path("failure").asString("");
     return new Entry(
         Failure.named(failure).map(Failure::text).orElse(failure),
-        drill.path("node").asText(),
-        Instant.parse(drill.path("begun").asText()),
-        drill.path("expected").asText(),
-        drill.path("passed").asBoolean(),
+        drill.path("node").asString(""),
+        Instant.parse(drill.path("begun").asString("")),
+        drill.path("expected").asString(""),
+        drill.path("passed").asBoolean(false),
         Stream.of(
                 elements(drill, "clients").map(DrillReport::client),
                 elements(drill, "services").map(DrillReport::service),
                 span(drill, "secondsUntilHealthy").map("healthy again after "::concat).stream())
             .flatMap(lines -> lines)
             .toList(),
-        elements(drill, "wrong").map(JsonNode::asText).toList());
+        elements(drill, "wrong").map(value -> value.asString("")).toList());
   }
 
   private static String client(JsonNode client) {
-    int lost = client.path("lost").asInt();
+    int lost = client.path("lost").asInt(0);
     return "%s; %d records acknowledged, %s lost"
-        .formatted(service(client), client.path("acknowledged").asInt(), lost == 0 ? "none" : lost);
+        .formatted(
+            service(client), client.path("acknowledged").asInt(0), lost == 0 ? "none" : lost);
   }
 
   private static String service(JsonNode service) {
-    return service.path("layer").asText()
+    return service.path("layer").asString("")
         + ": downtime "
         + span(service, "secondsWithoutAnswer").orElse("not measured");
   }
@@ -100,7 +101,7 @@ public record DrillReport(
   private static Optional<String> span(JsonNode parent, String field) {
     return Optional.of(parent.path(field))
         .filter(JsonNode::isNumber)
-        .map(seconds -> Prose.span(Duration.ofMillis(Math.round(seconds.asDouble() * 1000))));
+        .map(seconds -> Prose.span(Duration.ofMillis(Math.round(seconds.asDouble(0) * 1000))));
   }
 
   private static Stream<JsonNode> elements(JsonNode parent, String field) {

@@ -1,7 +1,5 @@
 package io.cairn.view.explain;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.contract.LayerGuide.Use;
 import io.cairn.graph.Below;
 import io.cairn.graph.Layer;
@@ -15,6 +13,8 @@ import io.cairn.view.status.StatusJson;
 import io.cairn.view.terminal.Glyphs;
 import io.cairn.view.terminal.Prose;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The JSON view of an explanation. Sizes are bytes; unknown values are omitted. */
 public final class ExplanationJson {

@@ -1,9 +1,9 @@
 package io.cairn.view.explain;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.graph.Layer;
 import io.cairn.view.format.Json;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The JSON view of the risks. */
 public final class RisksJson {

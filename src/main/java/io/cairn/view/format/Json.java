@@ -2,17 +2,16 @@ package io.cairn.view.format;
 
 import static io.cairn.shell.Jackson.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.Separators;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.function.Function;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Helpers for JSON output. It is built by hand, so that renaming a record component never changes
@@ -34,16 +33,12 @@ public final class Json {
 
   /** The values' texts, in the given order. */
   public static ArrayNode texts(Collection<?> values) {
-    return array(values, value -> JsonNodeFactory.instance.textNode(value.toString()));
+    return array(values, value -> JsonNodeFactory.instance.stringNode(value.toString()));
   }
 
   /** The JSON text on one line. */
   public static String line(JsonNode node) {
-    try {
-      return JSON.writeValueAsString(node) + "\n";
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("This is a bug in Cairn: a value that is no JSON", e);
-    }
+    return JSON.writeValueAsString(node) + "\n";
   }
 
   /** The JSON text, indented by two, with one array value per line and Unix line endings. */
@@ -51,16 +46,12 @@ public final class Json {
     DefaultIndenter lines = new DefaultIndenter("  ", "\n");
     Separators separators =
         Separators.createDefaultInstance()
-            .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+            .withObjectNameValueSpacing(Separators.Spacing.AFTER)
             .withArrayEmptySeparator("")
             .withObjectEmptySeparator("");
     DefaultPrettyPrinter printer =
         new DefaultPrettyPrinter(separators).withObjectIndenter(lines).withArrayIndenter(lines);
-    try {
-      return JSON.writer(printer).writeValueAsString(node) + "\n";
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("This is a bug in Cairn: a value that is no JSON", e);
-    }
+    return JSON.writer().with(printer).writeValueAsString(node) + "\n";
   }
 
   public static String word(Enum<?> constant) {

@@ -1,12 +1,12 @@
 package io.cairn.view.plan;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
 import io.cairn.plan.Plan;
 import io.cairn.view.format.Json;
 import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The JSON view of whether a layer can be moved or failed over to another node. */
 public final class FeasibilityJson {

@@ -1,7 +1,5 @@
 package io.cairn.view.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.contract.step.Action;
 import io.cairn.contract.step.Command;
 import io.cairn.contract.step.Guard;
@@ -16,6 +14,8 @@ import io.cairn.view.FindingJson;
 import io.cairn.view.format.Json;
 import java.util.List;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The JSON view of a plan: every step with its edges, guards, commands, files and checks. */
 public final class PlanJson {

@@ -2,9 +2,6 @@ package io.cairn.view.plan;
 
 import static io.cairn.shell.Jackson.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.graph.Cluster;
 import io.cairn.graph.name.LayerName;
 import io.cairn.graph.name.NodeName;
@@ -19,6 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * An approved plan, saved to be applied later or elsewhere. Either exactly this plan runs, or
@@ -61,25 +61,25 @@ public record SavedPlan(
   public static Optional<SavedPlan> read(String text) {
     try {
       JsonNode json = JSON.readTree(text);
-      return json.path("format").asInt() == FORMAT
+      return json.path("format").asInt(0) == FORMAT
           ? Optional.of(
               new SavedPlan(
-                  json.path("file").asText(),
-                  json.path("digest").asText(),
-                  Optional.ofNullable(json.path("revision").textValue()),
+                  json.path("file").asString(""),
+                  json.path("digest").asString(""),
+                  Optional.ofNullable(json.path("revision").stringValue(null)),
                   selection(json.path("chosen")),
                   steps(json.path("plan"))))
           : Optional.empty();
-    } catch (JsonProcessingException _) {
+    } catch (JacksonException _) {
       return Optional.empty();
     }
   }
 
   private static Selection selection(JsonNode chosen) {
     Set<NodeName> nodes = new LinkedHashSet<>();
-    chosen.path("nodes").forEach(name -> nodes.add(new NodeName(name.asText())));
+    chosen.path("nodes").forEach(name -> nodes.add(new NodeName(name.asString(""))));
     Set<LayerName> layers = new LinkedHashSet<>();
-    chosen.path("layers").forEach(name -> layers.add(new LayerName(name.asText())));
+    chosen.path("layers").forEach(name -> layers.add(new LayerName(name.asString(""))));
     return new Selection(nodes, layers);
   }
 
@@ -88,7 +88,7 @@ public record SavedPlan(
     for (JsonNode step : plan.path("steps")) {
       JsonNode copy = step.deepCopy();
       ((ObjectNode) copy).remove("why");
-      steps.put(step.path("id").asText(), copy);
+      steps.put(step.path("id").asString(""), copy);
     }
     return steps;
   }

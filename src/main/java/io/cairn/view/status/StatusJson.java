@@ -1,7 +1,5 @@
 package io.cairn.view.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.contract.LayerState;
 import io.cairn.contract.NodeState;
 import io.cairn.contract.fact.Observed.NodeSurvey;
@@ -11,6 +9,8 @@ import io.cairn.graph.name.NodeName;
 import io.cairn.view.FindingJson;
 import io.cairn.view.format.Json;
 import java.time.Instant;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The JSON view of a cluster's state. Sizes are bytes, durations seconds; unknown values are

@@ -2,18 +2,9 @@ package io.cairn.cluster.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.DecimalNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.cairn.Golden;
 import io.cairn.cluster.CasesTest;
 import io.cairn.cluster.ExamplesTest;
@@ -25,7 +16,6 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,10 +25,19 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.DecimalNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 public class SchemaTest {
-  private static final JsonSchema SCHEMA =
-      JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(SchemaWriter.json());
+  private static final Schema SCHEMA =
+      SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+          .getSchema(SchemaWriter.json());
 
   static List<Path> examples() throws IOException {
     return ExamplesTest.examples();
@@ -66,7 +65,7 @@ public class SchemaTest {
     boolean hasErrorOfForm =
         CasesTest.problems(CasesTest.parse(folder)).stream()
             .anyMatch(problem -> problem.code().level() == Level.FORM);
-    Set<ValidationMessage> complaints = complaints(CasesTest.text(folder).text());
+    List<com.networknt.schema.Error> complaints = complaints(CasesTest.text(folder).text());
     assertThat(!complaints.isEmpty()).as("%s", complaints).isEqualTo(hasErrorOfForm);
   }
 
@@ -79,7 +78,7 @@ public class SchemaTest {
     }
   }
 
-  public static Set<ValidationMessage> complaints(String yaml) {
+  public static List<com.networknt.schema.Error> complaints(String yaml) {
     return SCHEMA.validate(json(yaml));
   }
 
@@ -121,6 +120,6 @@ public class SchemaTest {
     boolean number = tag.equals(Tag.INT) || tag.equals(Tag.FLOAT);
     return number
         ? DecimalNode.valueOf(new BigDecimal(scalar.getValue()))
-        : TextNode.valueOf(scalar.getValue());
+        : StringNode.valueOf(scalar.getValue());
   }
 }

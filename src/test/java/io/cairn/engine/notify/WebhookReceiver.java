@@ -2,7 +2,6 @@ package io.cairn.engine.notify;
 
 import static io.cairn.shell.Jackson.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -12,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import tools.jackson.databind.JsonNode;
 
 /** An HTTP server on loopback that keeps the messages that it accepts. */
 public final class WebhookReceiver implements AutoCloseable {
@@ -71,7 +71,7 @@ public final class WebhookReceiver implements AutoCloseable {
 
   /** That field of each accepted message. */
   public List<String> all(String field) {
-    return accepted.stream().map(request -> request.body().path(field).asText()).toList();
+    return accepted.stream().map(request -> request.body().path(field).asString()).toList();
   }
 
   @Override

@@ -2,9 +2,6 @@ package io.cairn.provider.openstack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.cluster.ClusterFile;
 import io.cairn.cluster.ParseResult;
 import io.cairn.graph.Cluster;
@@ -18,6 +15,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Addresses that the file names, against the ports that the cloud has. */
 class FloatingIpPortsTest {
@@ -46,13 +45,13 @@ class FloatingIpPortsTest {
         .formatted(address, more);
   }
 
-  private static CloudFacts facts(String... rows) throws JsonProcessingException {
+  private static CloudFacts facts(String... rows) {
     Map<String, JsonNode> ports = new LinkedHashMap<>();
     Map<String, JsonNode> floating = new LinkedHashMap<>();
     for (String row : rows) {
       JsonNode read = JSON.readTree(row);
       (read.has("Name") ? ports : floating)
-          .put(read.path(read.has("Name") ? "Name" : "ID").asText(), read);
+          .put(read.path(read.has("Name") ? "Name" : "ID").asString(), read);
     }
     return new CloudFacts(
         Map.of(Kind.PORT, ports, Kind.FLOATING_IP, floating),
@@ -87,13 +86,13 @@ class FloatingIpPortsTest {
       """;
 
   @Test
-  void hasNothingToDoWhenAllIsThere() throws JsonProcessingException {
+  void hasNothingToDoWhenAllIsThere() {
     assertThat(commands(ip("10.20.0.30", ", external: true"), facts(MACHINE, KEPT, OUTSIDE)))
         .isEmpty();
   }
 
   @Test
-  void letsAnAddressThroughThatWasAddedLater() throws JsonProcessingException {
+  void letsAnAddressThroughThatWasAddedLater() {
     assertThat(commands(ip("10.20.0.31", ""), facts(MACHINE)))
         .containsExactly(
             "port create --network cairn-shop --fixed-ip"
@@ -108,7 +107,7 @@ class FloatingIpPortsTest {
    */
   @ParameterizedTest
   @ValueSource(strings = {"10.20.0.31", "10.20.0.30"})
-  void letsAContainerThroughByItsOwnCard(String address) throws JsonProcessingException {
+  void letsAContainerThroughByItsOwnCard(String address) {
     String container =
         "  shop: { type: lxc, over: www, image: debian/13, network: lan, address: %s }\n"
             .formatted(address);
@@ -123,14 +122,14 @@ class FloatingIpPortsTest {
   }
 
   @Test
-  void keepsTheAddressForTheOutsideWhenTheOneWithinChanges() throws JsonProcessingException {
+  void keepsTheAddressForTheOutsideWhenTheOneWithinChanges() {
     assertThat(commands(ip("10.20.0.31", ", external: true"), facts(MACHINE, KEPT, OUTSIDE)))
         .contains("floating ip set --port cairn-shop-10.20.0.31 f1")
         .doesNotContain("floating ip delete f1");
   }
 
   @Test
-  void takesBackWhatItLetThroughAndNothingElse() throws JsonProcessingException {
+  void takesBackWhatItLetThroughAndNothingElse() {
     assertThat(commands("", facts(MACHINE, KEPT, OUTSIDE)))
         .containsExactly(
             "port unset --allowed-address ip-address=10.20.0.30,mac-address=fa:16:3e:f7:48:0b"

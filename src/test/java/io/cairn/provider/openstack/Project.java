@@ -2,8 +2,6 @@ package io.cairn.provider.openstack;
 
 import static io.cairn.shell.Jackson.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.contract.Stack;
 import io.cairn.diagnostic.Finding;
 import io.cairn.graph.Cluster;
@@ -15,6 +13,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A cluster file, and the cluster's resources in a project, as openstack(1) 6.0 lists them. */
 final class Project {

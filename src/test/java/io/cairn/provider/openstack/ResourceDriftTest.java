@@ -3,7 +3,6 @@ package io.cairn.provider.openstack;
 import static io.cairn.shell.Jackson.JSON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.provider.openstack.CloudFacts.Kind;
 import io.cairn.provider.openstack.ResourceDrift.Lookup;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Each key is changed in the file after its resource was created. */
 class ResourceDriftTest {

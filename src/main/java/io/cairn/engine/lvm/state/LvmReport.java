@@ -2,8 +2,6 @@ package io.cairn.engine.lvm.state;
 
 import static io.cairn.shell.Jackson.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.contract.fact.Seen;
 import io.cairn.graph.unit.Extents;
 import io.cairn.graph.unit.Size;
@@ -16,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** The parser for the JSON reports of pvs(8), vgs(8) and lvs(8) (lvmreport(7)). */
 final class LvmReport {
@@ -70,7 +70,7 @@ final class LvmReport {
         part.path(what).forEach(row -> rows.add(new Row(row)));
       }
       return new Seen.Present<>(List.copyOf(rows));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return new Seen.Unknown<>("the output is not JSON: " + e.getOriginalMessage());
     }
   }
@@ -193,7 +193,7 @@ final class LvmReport {
   /** One row: every value is a string, empty if it does not apply. */
   private record Row(JsonNode json) {
     String text(String column) {
-      return json.path(column).asText();
+      return json.path(column).asString("");
     }
 
     Optional<String> optional(String column) {
