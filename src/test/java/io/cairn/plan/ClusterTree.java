@@ -63,7 +63,7 @@ record ClusterTree(ObjectNode root) {
     return edited(
         tree -> {
           tree.withObjectProperty("layers").setAll(more.withObjectProperty("layers"));
-          tree.setAll(more.<ObjectNode>without("layers"));
+          tree.setAll(more.without("layers"));
         });
   }
 
