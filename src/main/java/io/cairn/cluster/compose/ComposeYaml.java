@@ -37,12 +37,7 @@ final class ComposeYaml {
   private final AliasExpansion expansion = new AliasExpansion();
 
   private ComposeYaml(String text, Variables variables) {
-    // one buffer: the scanner fails on a surrogate pair at the end of a buffer
-    LoadSettings settings =
-        LoadSettings.builder()
-            .setCodePointLimit(FileText.LARGEST)
-            .setBufferSize(text.length() + 1)
-            .build();
+    LoadSettings settings = LoadSettings.builder().setCodePointLimit(FileText.LARGEST).build();
     this.events = new Parse(settings).parseString(text).iterator();
     this.variables = variables;
   }

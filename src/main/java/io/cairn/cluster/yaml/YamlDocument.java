@@ -33,6 +33,7 @@ public final class YamlDocument {
           "(?:\\bevery: +(?:\\[(?:[^\\]]{0,200}?, )?? *)?|^ *- +)((?:@(?:[a-z]+ly|midnight|reboot)|\\*[ /:-])[^\\]}]{0,200}?) *(?:, |[\\]}]|$)");
 
   private static final int LARGEST = FileText.LARGEST;
+  private static final int DEL = 0x7f;
 
   /** The grammar needs 5; a bound keeps the composer, which recurses, from running out of stack. */
   private static final int DEEPEST = 16;
@@ -57,6 +58,11 @@ public final class YamlDocument {
               .saw(text.length() + " characters", "at most " + LARGEST));
       return Optional.empty();
     }
+    // YAML allows DEL in quotes (1.2, section 5.1), but nobody sees it there
+    if (text.indexOf(DEL) >= 0) {
+      problems.add(unreadable(text.indexOf(DEL), DEL));
+      return Optional.empty();
+    }
     try {
       ContentScalars contents = new ContentScalars();
       return isPlain(contents) ? single(contents.restored(text, original)) : Optional.empty();
@@ -65,7 +71,7 @@ public final class YamlDocument {
         problems.add(invalid(e));
       }
     } catch (ReaderException e) {
-      problems.add(unreadable(e));
+      problems.add(unreadable(e.getPosition(), e.getCodePoint()));
     } catch (YamlEngineException e) {
       problems.add(
           problems
@@ -186,11 +192,13 @@ public final class YamlDocument {
   private Problem invalid(MarkedYamlEngineException e) {
     SourceSpan spot = SourceSpan.at(e.getProblemMark().or(e::getContextMark));
     if (e.getProblem().contains("TAB")) {
+      // the scanner stops at the colon if spaces precede the tab
+      int tab = line(spot).indexOf('\t');
       return problems
-          .at(ProblemCode.TAB, spot)
+          .at(ProblemCode.TAB, tab < 0 ? spot : new SourceSpan(spot.line(), tab + 1, 1))
           .saw("a tab", "spaces: YAML does not indent with tabs");
     }
-    if (text.lines().skip(spot.line() - 1).limit(1).anyMatch(line -> line.startsWith("```"))) {
+    if (line(spot).startsWith("```")) {
       return problems
           .at(ProblemCode.INVALID_YAML, spot)
           .saw("a Markdown code fence", "")
@@ -210,9 +218,12 @@ public final class YamlDocument {
         .saw(e.getProblem().strip() + context, wanted(e));
   }
 
+  private String line(SourceSpan spot) {
+    return text.lines().skip(spot.line() - 1).findFirst().orElse("");
+  }
+
   private Optional<Problem> unquotedSchedule(SourceSpan stumbled) {
-    String line = text.lines().skip(stumbled.line() - 1).findFirst().orElse("");
-    Matcher value = UNQUOTED_SCHEDULE.matcher(FileText.withoutComment(line));
+    Matcher value = UNQUOTED_SCHEDULE.matcher(FileText.withoutComment(line(stumbled)));
     if (!value.find()) {
       return Optional.empty();
     }
@@ -296,11 +307,11 @@ public final class YamlDocument {
         .orElse("");
   }
 
-  private Problem unreadable(ReaderException e) {
-    String before = text.substring(0, Math.clamp(e.getPosition(), 0, text.length()));
+  private Problem unreadable(int position, int character) {
+    String before = text.substring(0, Math.clamp(position, 0, text.length()));
     int line = (int) before.chars().filter(c -> c == '\n').count() + 1;
     int column = before.length() - before.lastIndexOf('\n');
-    String seen = "the character U+%04X".formatted(e.getCodePoint());
+    String seen = "the character U+%04X".formatted(character);
     return problems
         .at(ProblemCode.INVALID_YAML, new SourceSpan(line, column, 1))
         .saw(seen, "printable text, in UTF-8");

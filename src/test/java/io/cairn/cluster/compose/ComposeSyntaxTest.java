@@ -81,4 +81,13 @@ class ComposeSyntaxTest {
           .containsExactly(port, port);
     }
   }
+
+  /** The scanner reads 1024 characters at a time. */
+  @Test
+  void readsASurrogatePairAtTheEndOfTheScannersBuffer() {
+    for (int length = 1000; length < 1050; length++) {
+      String text = "[" + "x".repeat(length) + "\uD83D\uDE00, y]";
+      assertThat(ComposeYaml.parse(text, new Variables()).items()).hasSize(2);
+    }
+  }
 }
