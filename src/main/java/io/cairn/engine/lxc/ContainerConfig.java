@@ -9,7 +9,7 @@ import io.cairn.graph.MacAddress;
 import io.cairn.graph.net.IpAddress;
 import io.cairn.graph.net.Subnet;
 import io.cairn.graph.node.Network;
-import io.cairn.shell.Shell;
+import io.cairn.shell.Script;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
@@ -135,11 +135,27 @@ final class ContainerConfig {
   /**
    * Adds the image from which the container was created, if that was recorded. Only the node knows
    * whether the container is new or existed before.
+   *
+   * <p>The line is appended to a copy: ext4 can commit the size of a file before data that was
+   * appended within its last block, which reads as zeros after a power cut (fs/ext4/inode.c,
+   * ext4_da_do_write_end).
    */
   static Command withOrigin(ContainerPaths place) {
     return Command.script(
-        "[ ! -e %1$s ] || sed 's/^/%2$s/' %1$s >> %3$s"
-            .formatted(Shell.quote(place.origin()), ORIGIN, Shell.quote(place.config())));
+        Script.of(
+                """
+                if [ -e @origin@ ]; then
+                  cp --preserve -- @config@ @config@.cairn-new
+                  sed 's/^/@prefix@/' @origin@ >> @config@.cairn-new
+                  sync -- @config@.cairn-new
+                  mv -- @config@.cairn-new @config@
+                  sync -- @home@
+                fi""")
+            .with("origin", place.origin())
+            .with("config", place.config())
+            .withShell("prefix", ORIGIN)
+            .with("home", place.home())
+            .text());
   }
 
   /** The text without the origin line: the part that the cluster file determines. */

@@ -5,7 +5,8 @@
 occasion=$1 host=$2 address=$3 network=$4 servers=$5
 umask 022
 [ -d etc ] || { echo "$host has no directory /etc; its host name is not set" >&2; exit 0; }
-replace() { rm -f "$1.cairn"; cat > "$1.cairn"; mv -f -T "$1.cairn" "$1"; }
+# without the first sync, XFS can leave the file empty after a power cut
+replace() { rm -f "$1.cairn"; cat > "$1.cairn"; sync "$1.cairn"; mv -f -T "$1.cairn" "$1"; sync "${1%/*}"; }
 
 echo "$host" | replace etc/hostname
 if [ -L etc/hosts ]; then
