@@ -81,12 +81,13 @@ final class VmProbes {
         .toList();
   }
 
+  // a seed image that is older than its files remains from an interrupted apply
   private static String script(VirtualMachine layer, Hypervisor hypervisor, String unit) {
     return Script.of(
             """
             unit @unit@; printf 'enabled %s\nunit %s\nresult %s\n' "$enabled" "$active" "$result"
             @hypervisor@
-            [ ! -e @seed@ ] || echo 'seed yes'
+            [ ! -s @seed@ ] || [ @metaData@ -nt @seed@ ] || echo 'seed yes'
             [ ! -e @frozen@ ] || echo 'frozen yes'
             size=$(cat @sizeFile@ 2> /dev/null) && echo "size $size"
             @ready@exit 0""")
@@ -94,6 +95,7 @@ final class VmProbes {
         .with("frozen", "/run/cairn/machines/" + layer.name() + ".freeze.stuck")
         .withShell("hypervisor", hypervisor.probe() + unbooted(layer, hypervisor))
         .with("seed", new VmPaths(layer).seed())
+        .with("metaData", new VmPaths(layer).metaData())
         .with("sizeFile", new VmPaths(layer).size())
         .withShell("ready", ready(layer).map(ReadyState::probe).orElse(""))
         .text();

@@ -17,5 +17,7 @@ if [ -n "$keys" ]; then printf 'ssh_authorized_keys:\n%s\n' "$keys" >> "$work/us
 else progress 'root has no SSH keys on this node: nobody will be able to log in over the network'; fi
 @addUserData@
 genisoimage -quiet -volid cidata -joliet -rational-rock -output @seed@.new "$work"
+sync -- @seed@.new
 mv --force -- @seed@.new @seed@
+sync -- "$(dirname -- @seed@)"
 rm -r "$work"
