@@ -64,9 +64,9 @@ final class FileScript {
     check(script, file, beside);
     String kept =
         Shell.quote(ManagedFile.BACKUPS + "/" + file.path().substring(1).replace('/', '+'));
-    script.append("if [ -e ").append(path).append(" ]; then ( umask 077; mkdir -p ");
-    script.append(ManagedFile.BACKUPS).append(" && cp -p ").append(path).append(' ').append(kept);
-    script.append(".$(date -u +%Y%m%dT%H%M%SZ) ); fi\n");
+    script.append("if [ -e ").append(path).append(" ]; then ( umask 077; kept=").append(kept);
+    script.append(".$(date -u +%Y%m%dT%H%M%SZ); mkdir -p ").append(ManagedFile.BACKUPS);
+    script.append(" && cp -p ").append(path).append(" \"$kept\" && sync \"$kept\" ); fi\n");
     // two lines, not &&: set -e ignores a failure on the left of &&
     script.append("sync ").append(beside).append('\n');
     script.append("mv -f ").append(beside).append(' ').append(path).append('\n');

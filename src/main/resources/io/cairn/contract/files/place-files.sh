@@ -42,23 +42,26 @@ validate() {
   }
 }
 exists() { [ -e "$1" ] || [ -L "$1" ]; }
+copy_to_disk() { # OPTION FROM TO
+  cp -p -P "$1" -- "$2" "$3" && { [ -L "$3" ] || sync -- "$3"; }
+}
 keep_copy() { # PATH
   ! exists "$1" || {
     (umask 077; mkdir -p @replaced@) &&
-      cp -p -P --backup=numbered -- "$1" @replaced@/"$(printf %s "${1#/}" | tr / +).$(date -u +%Y%m%dT%H%M%SZ)"
+      copy_to_disk --backup=numbered "$1" @replaced@/"$(printf %s "${1#/}" | tr / +).$(date -u +%Y%m%dT%H%M%SZ)"
   }
 }
 ## The temporary name begins with a dot, so that no "include *" finds it.
 place() { # FROM PATH
   beside=${2%/*}/.${2##*/}.cairn-new
-  cp -p -P --remove-destination -- "$1" "$beside" && { [ -L "$beside" ] || sync -- "$beside"; } &&
-    mv -f -T -- "$beside" "$2" && sync -- "${2%/*}"
+  copy_to_disk --remove-destination "$1" "$beside" && mv -f -T -- "$beside" "$2" && sync -- "${2%/*}"
 }
 ## The first version stays: after an interrupted apply, the file at the path is not the proven one.
 save() { # PATH
   ! grep -q -s -x -F -- "$1" "$previous/list" || return 0
   mkdir -p -- "$previous/files${1%/*}" && rm -f -- "$previous/files$1" &&
-    { ! exists "$1" || cp -p -P -- "$1" "$previous/files$1"; } && printf '%s\n' "$1" >> "$previous/list"
+    { ! exists "$1" || copy_to_disk --remove-destination "$1" "$previous/files$1"; } &&
+    printf '%s\n' "$1" >> "$previous/list" && sync -- "$previous/list"
 }
 place_all() {
   while read -r new path; do
