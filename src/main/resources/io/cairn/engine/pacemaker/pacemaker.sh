@@ -27,10 +27,12 @@ lease() { # ID NAME
   </primitive>"
 }
 
-# Renews each lease twice a minute at most. That goes on during the probes, which outlast a lease if there are many.
+# The node renews each lease twice a minute at most. That goes on during the probes, which outlast a lease if there are many.
 renew() {
   IFS=. read -r uptime _ < /proc/uptime
-  [ $((uptime - renewed)) -ge 30 ] || return 0
+  by_another=$(cat "$lock.renewed" 2> /dev/null) || true
+  [ $((uptime - renewed)) -ge 30 ] && [ $((uptime - ${by_another:-0})) -ge 30 ] || return 0
+  echo "$uptime" > "$lock.renewed"
   for leased in $(held); do
     cibadmin --modify --scope resources --xml-text "<date_expression id='hold-end-$leased' end='$(lease_end)'/>" || true
   done
@@ -71,7 +73,7 @@ reprobe() {
   fi
   # another node may have done this already
   [ -n "$ids" ] || return 0
-  /usr/lib/ocf/resource.d/cairn/node report || true
+  /usr/lib/ocf/resource.d/cairn/node report 8>&- || true
   for id in $ids; do
     crm_resource --refresh --resource "$id" > /dev/null 2>&1 || true
     renew
@@ -110,7 +112,10 @@ case $verb in
     /usr/lib/ocf/resource.d/cairn/node lift-bans
     await_idle || await_agent ;;
   follow)
-    # nothing is locked during the probes, so that the next command of Cairn can begin
+    # Each hold starts a unit. They take turns: their refreshes together can keep the controller busy until pacemakerd kills it.
+    exec 8> "$lock.follow"
+    until flock --wait 3 8; do ! is_wanted 0 || renew; done
+    # Cairn's lock is free during the probes, so that its next command can begin
     while true; do
       while is_wanted 3; do renew; done
       last=$(cat "$lock.held")

@@ -75,6 +75,32 @@ class HoldTest {
     assertThat(folder.resolve("changes")).content().containsOnlyOnce("hold-end-cairn-r0");
   }
 
+  @Test
+  void severalHoldsCauseOneRefresh() throws Exception {
+    program("crm_resource", "[ $1 != --refresh ] || { echo $3 >> refreshes; sleep 1; }");
+
+    assertThat(
+            isHeldAfter(MOVE + "for _ in 1 2 3; do sh script follow 9>&- & done; exec 9>&-; wait"))
+        .isFalse();
+    assertThat(folder.resolve("refreshes")).hasContent("cairn-r0");
+  }
+
+  @Test
+  void isRenewedWhileAnEarlierHoldIsStillProbing() throws Exception {
+    String script =
+        """
+        exec 8> lock.follow; flock 8
+        sh script follow 8>&- 9>&- &
+        now=100
+        until grep -q '<date_expression id=.hold-end-cairn-r0. end=' changes; do
+          now=$((now + 30)); echo "$now.00 1.00" > later; mv later uptime; sleep 0.1
+        done
+        exec 8>&- 9>&-; wait $!
+        """;
+
+    assertThat(isHeldAfter(MOVE + script)).isFalse();
+  }
+
   /** With the line by which a real one says who it is; the rest of that needs root. */
   private static String claim(String holder) {
     String says = new NodeLock.Changing(holder).script().lines().toList().getLast();
