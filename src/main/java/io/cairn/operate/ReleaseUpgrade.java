@@ -192,6 +192,7 @@ public record ReleaseUpgrade(ClusterConnection site, NodeName node) {
         .with("onRejection", ON_REJECTION.path())
         .with("wrappers", AptCommands.WRAPPERS)
         .withShell("patiently", AptCommands.PATIENTLY)
+        .withShell("unpackAgain", AptCommands.unpackingAgain("apt"))
         .text();
   }
 

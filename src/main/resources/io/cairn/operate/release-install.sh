@@ -32,10 +32,9 @@ echo 'postgresql postgresql/auto_upgrade boolean false' | debconf-set-selections
 patiently dpkg --force-confdef --force-confold --configure --pending || true
 packages=$(cat "$state/packages")
 apt() { patiently apt-get --config-file="$state/apt.conf" --quiet --yes "$@"; }
-## apt does not unpack such a package again if it already has the new version
-damaged=$(dpkg-query --show --showformat='${db:Status-Eflag} ${Package}\n' | sed -n '/ fence-agents$/d; s/^reinstreq //p')
-apt --fix-broken ${damaged:+--reinstall} --option=Dpkg::Use-Pty=false --option=Dpkg::Options::=--force-confdef \
-  --option=Dpkg::Options::=--force-confold full-upgrade -- $packages $damaged || {
+@unpackAgain@
+apt --fix-broken --option=Dpkg::Use-Pty=false --option=Dpkg::Options::=--force-confdef \
+  --option=Dpkg::Options::=--force-confold full-upgrade -- $packages || {
 ## for the next attempt, in case the mirror has replaced a package
   apt update > /dev/null 2>&1 || true
   exit 1

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scripts of a release upgrade, with the real apt and dpkg. */
 final class ReleaseUpgradeTest {
@@ -70,6 +71,40 @@ final class ReleaseUpgradeTest {
             upgrade; stage; dpkg --audit
             """))
         .isEqualTo("INSTALLING\n0\nINSTALLED\n");
+  }
+
+  /** OpenSSH is unpacked, and cannot be configured before its libraries. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "libreadline8 prerm",
+        "libreadline8 postrm",
+        "libreadline8t64 preinst",
+        "libssl prerm",
+        "libssl preinst",
+        "libssl postrm",
+        "libssl postinst",
+        "pacemaker preinst",
+        "openssh-server postinst"
+      })
+  void resumesAfterDpkgIsKilled(String maintainerScript) throws IOException {
+    assertThat(
+            run(
+                """
+            installed libssl 1; offered libssl 3
+            installed libreadline8 8; offered libreadline8t64 1:8 'Conflicts: libreadline8'
+            installed openssh-server 1:9.3; offered openssh-server 1:10 'Depends: libssl (>= 3), libreadline8t64'
+            prepare; dpkg --unpack /mirror-bookworm/openssh-server_10.deb > /dev/null
+            echo %s > /tmp/interrupt; upgrade > /dev/null || stage
+            upgrade; stage; packages
+            """
+                    .formatted(maintainerScript)))
+        .isEqualTo(
+            """
+            INSTALLING
+            INSTALLED
+            base-files 13.8 libreadline8t64 1:8 libssl 3 openssh-server 1:10 pacemaker 3 postgresql-15 15
+            """);
   }
 
   @ParameterizedTest

@@ -26,9 +26,11 @@ public final class AptCommands {
 
   /** Completes an interrupted installation. */
   public static final String REPAIR =
-      "if [ -n \"$(dpkg --audit)\" ]; then patiently "
-          + Shell.join(List.of("env", "DEBIAN_FRONTEND=noninteractive"))
-          + " dpkg --force-confdef --force-confold --configure --pending; fi";
+      Script.resource(AptCommands.class, "apt-repair.sh")
+          .withoutFinalNewline()
+          .withShell("unpack", unpackingAgain("apt-get --quiet=2").replace("\n", "\n  "))
+          .withShell("fixBroken", install(List.of(), "--fix-broken", "--no-remove"))
+          .text();
 
   /** The directory of a {@code dpkg} wrapper that apt runs instead of the real one, if any. */
   public static final String WRAPPERS = "/usr/local/lib/cairn/apt";
@@ -41,21 +43,28 @@ public final class AptCommands {
    * @param options additional options for apt-get
    */
   public static String installing(List<String> packages, String... options) {
-    List<String> argv = new ArrayList<>(List.of(apt("install")));
-    argv.addAll(List.of("--yes", "--no-install-recommends"));
-    argv.addAll(List.of(options));
-    argv.add("--option=Dpkg::Options::=--force-confdef");
-    argv.add("--option=Dpkg::Options::=--force-confold");
-    argv.add("--");
-    argv.addAll(packages);
-    String install = Shell.join(argv);
     return """
         progress 'installing %s'
         install() { %s; }
         install || { %s && install; }
         # dpkg syncs what it unpacks, but not what the scripts of a package write
         sync"""
-        .formatted(String.join(" ", packages), install, Shell.join(List.of(apt("update"))));
+        .formatted(
+            String.join(" ", packages),
+            install(packages, options),
+            Shell.join(List.of(apt("update"))));
+  }
+
+  /**
+   * Unpacks the packages again that an interruption has left half unpacked.
+   *
+   * @param aptGet the shell words that run apt-get with the right sources
+   */
+  public static String unpackingAgain(String aptGet) {
+    return Script.resource(AptCommands.class, "apt-unpack.sh")
+        .withoutFinalNewline()
+        .withShell("aptGet", aptGet)
+        .text();
   }
 
   /**
@@ -72,5 +81,16 @@ public final class AptCommands {
     return new String[] {
       "patiently", "env", "DEBIAN_FRONTEND=noninteractive", "apt-get", "--quiet=2", verb
     };
+  }
+
+  private static String install(List<String> packages, String... options) {
+    List<String> argv = new ArrayList<>(List.of(apt("install")));
+    argv.addAll(List.of("--yes", "--no-install-recommends"));
+    argv.addAll(List.of(options));
+    argv.add("--option=Dpkg::Options::=--force-confdef");
+    argv.add("--option=Dpkg::Options::=--force-confold");
+    argv.add("--");
+    argv.addAll(packages);
+    return Shell.join(argv);
   }
 }

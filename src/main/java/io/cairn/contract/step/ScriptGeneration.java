@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 public final class ScriptGeneration {
   /** {@code ScriptGenerationTest} demands a higher number whenever a script changes. */
-  public static final int CURRENT = 22;
+  public static final int CURRENT = 23;
 
   private static final String PATH = "/var/lib/cairn/generation";
 
