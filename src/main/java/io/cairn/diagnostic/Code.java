@@ -389,6 +389,7 @@ public enum Code implements MessageCode {
   NODE_OMITTED_LAYERS_UNCHECKED(
       "NODE-45", POSSIBLE, "The layers that the cluster file omits were not checked"),
   NODE_NO_TIME_SERVER("NODE-46", POSSIBLE, "systemd-timesyncd has reached no time server"),
+  NODE_PACKAGES_UNFINISHED("NODE-47", POSSIBLE, "A package installation is unfinished"),
 
   NOTIFY_NOT_WATCHING("NOTIFY-01", POSSIBLE, "The watcher for alerts is not running"),
   NOTIFY_UNDELIVERED("NOTIFY-02", POSSIBLE, "Alerts cannot be delivered"),

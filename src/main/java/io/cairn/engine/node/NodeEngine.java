@@ -136,6 +136,7 @@ public final class NodeEngine implements Alerting, FailbackCheck.Source {
       findings.addAll(new OmissionRules(node, context).all());
       findings.addAll(new MemoryRules(node, context).all());
       ReleaseMarker.unfinished(context, node).ifPresent(findings::add);
+      UnfinishedPackages.warning(context, node).ifPresent(findings::add);
     }
     AccessRules.untried(context, needs).ifPresent(findings::add);
     new NewerScripts(context).warning().ifPresent(findings::add);

@@ -156,7 +156,8 @@ final class NodeProbes {
         .formatted(
             cases,
             SharedQuery.PACKAGES.forEachLineOr(
-                "set -- $line; case \" $wanted \" in *\" $1 \"*) installed=\"$installed$1=${3-} \" ;; esac",
+                "set -- $line; case \" $wanted \" in *\" $1 \"*) installed=\"$installed$1=${3-} \" ;; esac\n"
+                    + UnfinishedPackages.PROBE,
                 "installed=\" $(dpkg-query -W -f '${Package}=${db:Status-Status} ' $wanted 2> /dev/null)\""));
   }
 
