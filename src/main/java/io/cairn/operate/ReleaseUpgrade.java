@@ -50,7 +50,9 @@ public record ReleaseUpgrade(ClusterConnection site, NodeName node) {
   /**
    * A rejected Pacemaker stops Corosync, and exits with 100 (Pacemaker 2.1.5,
    * daemons/pacemakerd/pcmkd_subdaemons.c, pcmk_shutdown_worker). SBD then resets the node, and
-   * would do so again after every boot.
+   * would do so again after every boot. Or the restart of corosync-qdevice.service starts Corosync
+   * first, and the other nodes keep a pending member that they cannot probe. The stop of Corosync's
+   * unit prevents both, but also stops SBD (PartOf= in sbd.service), so a primary is left alone.
    */
   private static final ManagedFile ON_REJECTION =
       ManagedFile.whole(
@@ -58,6 +60,7 @@ public record ReleaseUpgrade(ClusterConnection site, NodeName node) {
           """
           [Service]
           ExecStopPost=/bin/sh -c '[ "$$EXIT_STATUS" = 100 ] || exit 0; systemctl --no-reload mask pacemaker.service corosync.service; sync --file-system /etc'
+          ExecStopPost=/bin/sh -c '[ "$$EXIT_STATUS" = 100 ] && grep -q "^version: 8" /proc/drbd && ! grep -q " ro:Primary/" /proc/drbd || exit 0; systemctl --no-block stop corosync.service'
           """);
 
   /** As release-stage.sh prints them. */
