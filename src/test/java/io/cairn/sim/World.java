@@ -26,6 +26,9 @@ final class World implements AutoCloseable {
   private static final Pattern FRESH =
       Pattern.compile("(/run/cairn[\\w-]*\\.|/tmp/tmp\\.)\\w{6,10}");
 
+  /** In the names of replaced files and of snapshots. */
+  private static final Pattern TIMESTAMP = Pattern.compile("\\d{8}T\\d{6}Z");
+
   /** How long a service sleeps between two scripts of Cairn, in seconds. */
   private static final int NAP = 3;
 
@@ -416,7 +419,7 @@ final class World implements AutoCloseable {
   /** The call as people and replays read it: without what is new each time. */
   private static String told(Call call) {
     String text = call.server().name() + " " + String.join(" ", call.argv());
-    return FRESH.matcher(text).replaceAll("$1XXXXXX");
+    return TIMESTAMP.matcher(FRESH.matcher(text).replaceAll("$1XXXXXX")).replaceAll("TIME");
   }
 
   /** Lets the fault happen. Whether the tool still runs afterwards. */
