@@ -12,6 +12,7 @@ import io.cairn.graph.Cluster;
 import io.cairn.graph.Drbd;
 import io.cairn.graph.Layer;
 import io.cairn.graph.name.LayerName;
+import io.cairn.graph.unit.Plural;
 import io.cairn.operate.Destroy;
 import io.cairn.plan.Plan;
 import java.util.LinkedHashSet;
@@ -129,7 +130,7 @@ public record DestroyLayers(Invocation invocation, boolean isDryRun) {
     invocation.requireAgreement(
         "All data of these layers will be lost. To go on, type the cluster's name:",
         session.cluster().name().text());
-    return session.run(plan, "Destroyed: " + plan.steps().size() + " steps.");
+    return session.run(plan, "Destroyed: " + Plural.of(plan.steps().size(), "step") + ".");
   }
 
   /** Deletes everything that the cloud provider has created for the cluster of that name. */

@@ -5,6 +5,7 @@ import io.cairn.app.port.Result;
 import io.cairn.cluster.edit.FromEdit;
 import io.cairn.contract.Context;
 import io.cairn.engine.backup.BackupOperations;
+import io.cairn.graph.unit.Plural;
 import io.cairn.operate.Apply;
 import io.cairn.plan.Plan;
 import io.cairn.plan.Planner;
@@ -26,8 +27,8 @@ public final class ApplyOutcomes {
       case Apply.Outcome.Applied(var steps, var after) -> {
         reporter.say(
             "Applied: "
-                + steps
-                + " steps, and a new survey finds nothing left to do"
+                + Plural.of(steps, "step")
+                + ", and a new survey finds nothing left to do"
                 + (after.selection().isAll()
                     ? "."
                     : " in the selected part. " + PartialPlanText.leftOut(after)));

@@ -10,6 +10,7 @@ import io.cairn.cli.terminal.Terminal;
 import io.cairn.cluster.ParseResult;
 import io.cairn.cluster.yaml.Problem;
 import io.cairn.graph.Cluster;
+import io.cairn.graph.unit.Plural;
 import io.cairn.view.FindingJson;
 import io.cairn.view.FindingText;
 import java.nio.file.Path;
@@ -92,11 +93,11 @@ public final class CheckCommand implements Callable<Integer> {
             .map(warning -> warning.render() + "\n")
             .collect(Collectors.joining())
         + FindingText.of(check.findings(), Terminal.screen())
-        + "%s: %d nodes, %d layers%s\n"
+        + "%s: %s, %s%s\n"
             .formatted(
                 option.file,
-                cluster.nodes().size(),
-                cluster.layers().size(),
+                Plural.of(cluster.nodes().size(), "node"),
+                Plural.of(cluster.layers().size(), "layer"),
                 check.result() == Result.DONE ? ", nothing to complain about" : "");
   }
 }
