@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
@@ -30,6 +31,7 @@ final class JavaScenario
     implements ExecutionCondition,
         BeforeAllCallback,
         BeforeEachCallback,
+        AfterTestExecutionCallback,
         TestWatcher,
         AfterAllCallback {
   /** These options only choose cases. Any other changes what a case proves. */
@@ -67,6 +69,13 @@ final class JavaScenario
   @Override
   public void beforeEach(ExtensionContext context) {
     run(context);
+  }
+
+  @Override
+  public void afterTestExecution(ExtensionContext context) throws IOException {
+    if (context.getExecutionException().isPresent()) {
+      LabJournals.save(start, id(context));
+    }
   }
 
   @Override
