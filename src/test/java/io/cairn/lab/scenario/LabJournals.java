@@ -22,19 +22,20 @@ final class LabJournals {
     if (!Files.isDirectory(labs)) {
       return;
     }
+    Path directory = Path.of("target", "journals", test.replaceAll("\\W+", "-"));
     try (Stream<Path> all = Files.list(labs)) {
-      for (Path config : all.map(lab -> lab.resolve("ssh_config")).toList()) {
+      for (Path lab : all.toList()) {
+        Path config = lab.resolve("ssh_config");
         if (Files.exists(config) && Files.getLastModifiedTime(config).toInstant().isAfter(since)) {
-          save(config, Path.of("target", "journals", test.replaceAll("\\W+", "-")));
+          save(lab.getFileName().toString(), config, directory);
         }
       }
     }
   }
 
-  private static void save(Path config, Path directory) throws IOException {
+  private static void save(String lab, Path config, Path directory) throws IOException {
     Program shell = new Program(Files.createDirectories(directory), "", Duration.ofMinutes(2));
     String script = "timeout 60 ssh -F \"$0\" \"$1\" journalctl --lines=10000 > \"$2-$1.log\"";
-    String lab = config.getParent().getFileName().toString();
     for (String line : Files.readAllLines(config)) {
       if (line.startsWith(HOST)) {
         shell.run(
