@@ -40,6 +40,10 @@ class SourceTest {
   private static final Pattern SHELL_SYNTAX =
       Pattern.compile("(?m)\\$\\(|\"\\$[\\w{@]| \\|\\| | && |^ *(fi|done|esac|set -[eu]+)$");
 
+  private static final Pattern RUNS_CONCURRENTLY = Pattern.compile("^ *@Execution\\(.*CONCURRENT");
+  private static final Pattern USES_STANDARD_STREAMS =
+      Pattern.compile("\\b(Typed|Desk|System\\.(out|err|setOut|setErr))\\b");
+
   private static final List<Declared> DECLARED = declared();
 
   /**
@@ -110,6 +114,19 @@ class SourceTest {
                         || !String.join("\n", lines(file)).matches("(?s)/\\*\\*.*@NullMarked.*"))
             .toList();
     assertThat(silent).isEmpty();
+  }
+
+  /** A test that captures System.out also captures the output of a test that runs beside it. */
+  @Test
+  void concurrentTestsNeitherPrintNorCaptureOutput() {
+    assertThat(walk(TESTS).filter(file -> contains(file, RUNS_CONCURRENTLY)))
+        .isNotEmpty()
+        .filteredOn(file -> contains(file, USES_STANDARD_STREAMS))
+        .isEmpty();
+  }
+
+  private static boolean contains(Path file, Pattern pattern) {
+    return lines(file).stream().anyMatch(pattern.asPredicate());
   }
 
   private static Stream<Path> sources() {

@@ -2,8 +2,6 @@ package io.cairn.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cairn.Golden;
-import io.cairn.cli.Typed;
 import io.cairn.contract.Engines;
 import io.cairn.contract.step.Step;
 import io.cairn.diagnostic.Finding;
@@ -11,13 +9,9 @@ import io.cairn.diagnostic.Finding.Severity;
 import io.cairn.operate.Apply;
 import io.cairn.operate.Move;
 import io.cairn.plan.Planner;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,10 +37,10 @@ final class SingleReplicaTest {
         r0:   { type: drbd, over: lv }
         data: { type: ext4, over: r0, mount: /srv/data }
       """;
-  private static final String SINGLE =
+  static final String SINGLE =
       PAIR.replace(SECOND, "").replace("over: lv", "over: lv, peer: later");
 
-  private static Scenario single() {
+  static Scenario single() {
     Scenario scenario = new Scenario(1, Scenario.cluster(PAIR), new Engines(Example.engines()));
     scenario.declare(SINGLE, "there is one server");
     return scenario;
@@ -174,36 +168,6 @@ final class SingleReplicaTest {
           .containsSubsequence("r1/read-source@one", "r0/require-peer@one")
           .containsSubsequence("r0/read-source@one", "r1/require-peer@one");
       assertThat(scenario.apply()).isInstanceOf(Apply.Outcome.Applied.class);
-    }
-  }
-
-  @Test
-  void noCommandAssumesAPeer(@TempDir Path directory) throws IOException {
-    String file = Files.writeString(directory.resolve("cluster.yaml"), SINGLE).toString();
-    try (Scenario scenario = single()) {
-      scenario.apply();
-      StringBuilder shown = new StringBuilder();
-      for (String command :
-          List.of(
-              "status --exit-code",
-              "plan",
-              "diagram",
-              "explain --risks --live",
-              "verify r0",
-              "move data one",
-              "failover data one",
-              "rejoin one",
-              "resolve r0",
-              "maintain one",
-              "replace one")) {
-        Typed typed = scenario.type((command + " -f " + file).split(" "));
-        shown.append(
-            "$ cairn %s\n%s%s[exit %d]\n\n"
-                .formatted(command, typed.out(), typed.err(), typed.exit()));
-      }
-      Golden.check(
-          Path.of("src/test/resources/golden/single-replica.txt"),
-          shown.toString().replaceAll("clock .*?  ", ""));
     }
   }
 
