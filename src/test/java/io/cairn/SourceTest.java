@@ -41,8 +41,10 @@ class SourceTest {
       Pattern.compile("(?m)\\$\\(|\"\\$[\\w{@]| \\|\\| | && |^ *(fi|done|esac|set -[eu]+)$");
 
   private static final Pattern RUNS_CONCURRENTLY = Pattern.compile("^ *@Execution\\(.*CONCURRENT");
+
+  /** Scenario.type captures both streams, and its callers need not name the result's class. */
   private static final Pattern USES_STANDARD_STREAMS =
-      Pattern.compile("\\b(Typed|Desk|System\\.(out|err|setOut|setErr))\\b");
+      Pattern.compile("\\b(Typed|Desk|System\\.(out|err|setOut|setErr))\\b|\\.type\\((?!\\))");
 
   private static final List<Declared> DECLARED = declared();
 
